@@ -1,7 +1,7 @@
 /** Tests the facts of the pictures at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Deliveries, Tickets } from "../../protocols/message-queue/deliveries.ts";
+import type { Deliveries } from "../../protocols/message-queue/deliveries.ts";
 import type { Mailroom } from "../../protocols/message-queue/mailroom.ts";
 import type { Pressure } from "../../protocols/message-queue/pressure.ts";
 import { figureOf, play } from "../testing/play.ts";
@@ -73,8 +73,10 @@ test("a redelivery has its arrival time while it's still in flight", () => {
   expect(round?.received).toBeUndefined();
 });
 
-test("the door knows when the spare ticket was sent", () => {
-  expect(factsAt<Tickets>("4-ack-lost", 5.2, "door").tickets[1]).toBeCloseTo(4_950_000, -5);
+test("the timeline lists the backup worker before it gets the job", () => {
+  const { rounds, workers } = factsAt<Deliveries>("5-too-short", 1.5, "race");
+  expect(rounds).toHaveLength(1);
+  expect(workers).toContain("w2");
 });
 
 test("only the broker that has a dead-letter queue shows an empty one", () => {

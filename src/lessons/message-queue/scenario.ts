@@ -14,7 +14,7 @@ import {
 import { brokerNode } from "../../protocols/message-queue/broker.ts";
 import { jobs } from "../../protocols/message-queue/figure.ts";
 import { noDuplicates, queueInvariants } from "../../protocols/message-queue/invariants.ts";
-import { door, timeline } from "../../protocols/message-queue/deliveries.ts";
+import { timeline } from "../../protocols/message-queue/deliveries.ts";
 import { mailroom } from "../../protocols/message-queue/mailroom.ts";
 import { queueTally } from "../../protocols/message-queue/metrics.ts";
 import {
@@ -23,7 +23,7 @@ import {
   producerNode,
   type ProducerConfig,
 } from "../../protocols/message-queue/producer.ts";
-import { directCall, jobOrder, pressure } from "../../protocols/message-queue/pressure.ts";
+import { directCall, door, jobOrder, pressure } from "../../protocols/message-queue/pressure.ts";
 import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
 import { queueRenderers } from "../../protocols/message-queue/view.ts";

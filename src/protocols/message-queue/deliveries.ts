@@ -1,8 +1,8 @@
-/** Follows the run's first job through its deliveries, for the timeline and for the picture of its tickets. */
-import { defineChecks, type Illustration, type Micros, type NodeId, type World } from "#sdk";
+/** Follows the run's first job through its deliveries, for the timeline. */
+import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
 import { jobName } from "./job-name.ts";
 import type { QueueMessage } from "./messages.ts";
-import { brokerIn } from "./selectors.ts";
+import { brokerIn, WORKER } from "./selectors.ts";
 import { visibilityOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
@@ -31,14 +31,10 @@ export interface Deliveries {
   readonly broker: NodeId;
   readonly fan: string;
   readonly rounds: readonly Round[];
+  /** Every worker, including any that never got the job. */
+  readonly workers: readonly NodeId[];
   /** The length of the time axis. */
   readonly span: Micros;
-}
-
-export interface Tickets {
-  readonly fan: string;
-  /** A worker sent a ticket at each of these times. */
-  readonly tickets: readonly Micros[];
 }
 
 const MAX_ROUNDS = 5;
@@ -50,10 +46,8 @@ function update(story: Story, job: string | null, worker: NodeId, change: Partia
   return { ...story, rounds: story.rounds.with(i, { ...story.rounds[i]!, ...change }) };
 }
 
-const storyMetric = <Facts>(
-  id: string,
-  draw: (story: Story, world: World) => Illustration<Facts>,
-) =>
+/** Creates a timeline that covers `span` µs from the first delivery. */
+export const timeline = (id: string, span: Micros) =>
   defineChecks<typeof logEvents, QueueMessage>().defineMetric<Story>({
     id,
     current: true,
@@ -87,24 +81,16 @@ const storyMetric = <Facts>(
       log: { done: (story, { job }, { node, time }) => update(story, job, node, { done: time }) },
     },
     read: () => [],
-    figure: draw,
+    figure: ({ job, rounds }, world): Illustration<Deliveries> => ({
+      type: "illustration",
+      name: "message-queue/timeline",
+      title: "Does an ack beat the timeout?",
+      facts: {
+        broker: brokerIn(world),
+        fan: jobName(job ?? "p1.1"),
+        rounds,
+        workers: world.nodes.filter(({ spec }) => spec.kind === WORKER).map(({ spec }) => spec.id),
+        span,
+      },
+    }),
   });
-
-const fanOf = ({ job }: Story): string => jobName(job ?? "p1.1");
-
-/** Creates a timeline that covers `span` µs from the first delivery. */
-export const timeline = (id: string, span: Micros) =>
-  storyMetric<Deliveries>(id, (story, world) => ({
-    type: "illustration",
-    name: "message-queue/timeline",
-    title: "Does an ack beat the timeout?",
-    facts: { broker: brokerIn(world), fan: fanOf(story), rounds: story.rounds, span },
-  }));
-
-/** Lists the job's tickets, to show what the door would do under two ways of numbering them. */
-export const door = storyMetric<Tickets>("door", (story) => ({
-  type: "illustration",
-  name: "message-queue/door",
-  title: "Two ways to number a ticket",
-  facts: { fan: fanOf(story), tickets: story.rounds.flatMap(({ done }) => done ?? []) },
-}));

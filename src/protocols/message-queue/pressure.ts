@@ -62,6 +62,11 @@ export const jobOrder = fixedPicture("job-order", {
   title: "Fix the address, then send the ticket",
 });
 
+export const door = fixedPicture("door", {
+  name: "message-queue/door",
+  title: "The door accepts each code once",
+});
+
 export const directCall = figureMetric("direct-call", (): Illustration<null> => ({
   type: "illustration",
   name: "message-queue/direct",

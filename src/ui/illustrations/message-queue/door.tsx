@@ -1,34 +1,42 @@
-/** What the theater's door would do with one job's tickets, under two ways of numbering them. */
-import type { Tickets } from "../../../protocols/message-queue/deliveries.ts";
+/** A puzzle: the learner picks what a ticket's code is made of, so that a repeated job admits no one extra. */
+import { useState } from "react";
 import {
   At,
   Bubble,
   Chip,
   color,
   EDGE,
+  ExampleTag,
+  Mark,
   Person,
   SCENERY,
   Text,
   tint,
   type Drawing,
-  type Hue,
   type Mood,
   type PictureProps,
 } from "../kit/index.ts";
-import { Skyline } from "./parts/Backdrops.tsx";
-import { lookOfFan } from "./parts/Theater.tsx";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Door, Skyline } from "./parts/Backdrops.tsx";
+import { arrivalsOf, FIELDS, isFair, type Arrival, type Field } from "./parts/codes.ts";
 
-const FIRST_NUMBER = 101;
-/** How far the friend's look is from the fan's, so that they never match. */
-const FRIEND = 6;
-/** The friend takes this many µs to carry the spare ticket to the door. */
-const WALK = 200_000;
-const STUB = "M-34 -18 H34 v11 a7 7 0 0 0 0 14 v11 H-34 v-11 a7 7 0 0 0 0 -14 Z";
+/** The floors of the hall and of the street, and the sizes of things. */
+const WIDE = { hall: 190, street: 368, font: 18, person: 104, zoom: 1, button: 48 };
+const NARROW = { hall: 132, street: 262, font: 13, person: 66, zoom: 0.66, button: 42 };
+
+const SEATS = [0.22, 0.58, 0.85];
+/** Each person's look, and their place and remark if the door turns them away. */
+const PEOPLE = {
+  Ann: { look: 0, outside: 0, says: "" },
+  Friend: { look: 6, outside: 0.3, says: "Worth a try!" },
+  Dad: { look: 7, outside: 0.58, says: "Ann paid!" },
+  Ben: { look: 1, outside: 0.85, says: "But I paid!" },
+};
+const STUB = "M-44 -22 H44 v15 a7 7 0 0 0 0 14 v15 H-44 v-15 a7 7 0 0 0 0 -14 Z";
 
 interface HolderProps {
-  readonly name: string;
-  readonly look: number;
-  readonly ticket: number | null;
+  readonly arrival: Arrival;
   readonly mood: Mood;
   /** How far the person leans, in degrees. */
   readonly lean: number;
@@ -36,26 +44,29 @@ interface HolderProps {
 }
 
 /** Draws someone who stands on y = 0 and holds up a ticket. */
-function Holder({ name, look, ticket, mood, lean, isWide }: HolderProps) {
-  const size = isWide ? 104 : 66;
-  const hue: Hue = ticket === FIRST_NUMBER ? "orange" : "purple";
+function Holder({ arrival: { name, code, isInside }, mood, lean, isWide }: HolderProps) {
+  const { person, font } = isWide ? WIDE : NARROW;
+  const hue = isInside ? "orange" : "bad";
+  const lines = [code.slice(0, 2), code.slice(2)].map((line) => line.join(" ")).filter(Boolean);
   return (
     <>
-      <At y={-20 - lean / 2} rotate={lean}>
-        <Person id={name} look={look} y={-size / 2} size={size} mood={mood} />
+      <At y={isWide ? -36 : -38} rotate={lean}>
+        <Person id={name} look={PEOPLE[name].look} y={-person / 2} size={person} mood={mood} />
       </At>
-      <Text y={-8} text={name} />
-      {ticket !== null && (
-        <At y={isWide ? -38 : -30}>
-          <path
-            d={STUB}
-            transform={isWide ? undefined : "scale(0.8 0.65)"}
-            strokeWidth={2}
-            style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
-          />
-          <Text text={`#${ticket}`} size={isWide ? 19 : 14} weight={800} />
-        </At>
-      )}
+      <Text
+        y={-9}
+        text={isInside || !isWide ? name : `${name}: code used`}
+        size={isWide ? 16 : 13}
+      />
+      <At y={isWide ? -42 : -35}>
+        <path
+          d={STUB}
+          transform={isWide ? undefined : "scale(0.76 0.75)"}
+          strokeWidth={2}
+          style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+        />
+        <Text text={lines.join("\n") || "blank"} size={Math.min(font, 17)} weight={800} />
+      </At>
     </>
   );
 }
@@ -65,129 +76,94 @@ function Seat() {
   return (
     <g strokeWidth={2.5} style={{ fill: color("purple"), stroke: EDGE }}>
       <rect x={-58} y={-116} width={116} height={116} rx={26} />
-      <rect x={-76} y={-48} width={24} height={48} rx={10} />
-      <rect x={52} y={-48} width={24} height={48} rx={10} />
+      <rect x={-72} y={-48} width={22} height={48} rx={10} />
+      <rect x={50} y={-48} width={22} height={48} rx={10} />
     </g>
   );
 }
 
-function Entrance({
-  facts: { fan, tickets },
-  width,
-  height,
-  time,
-  isIdempotent,
-}: PictureProps<Tickets> & { readonly isIdempotent: boolean }) {
-  const isWide = width > 500;
-  const [top, floor] = [isWide ? 34 : 26, height - 8];
-  const hasSpare = tickets.length > 1;
-  const walked = Math.min(1, (time - (tickets[1] ?? time)) / WALK);
-  const isChecked = walked === 1;
-  const isInside = isChecked && !isIdempotent;
-  const spare = isIdempotent ? FIRST_NUMBER : FIRST_NUMBER + 1;
-  const seat = 0.76 * width;
-  const squeeze = isInside ? (isWide ? 36 : 29) : 0;
-  const verdict = isIdempotent ? "One person, one seat" : "Two people, one seat!";
-  return (
-    <>
-      <Text
-        x={8}
-        y={top / 2 + 1}
-        anchor="start"
-        size={isWide ? 18 : 14}
-        weight={800}
-        text={
-          isIdempotent
-            ? "Idempotent: the number comes from the order"
-            : "Not idempotent: each email gets a new number"
-        }
-      />
-      <rect
-        y={top}
-        width={width / 2}
-        height={height - top - 4}
-        rx={8}
-        style={{ fill: SCENERY.night }}
-      />
-      <rect
-        x={0.45 * width}
-        y={top}
-        width={0.55 * width}
-        height={height - top - 4}
-        rx={8}
-        style={{ fill: SCENERY.velvet }}
-      />
-      <rect y={height - 26} width={width} height={22} style={{ fill: SCENERY.stone }} />
-      <At x={4} y={height - 26} scale={width / 440} opacity={0.35}>
-        <Skyline />
-      </At>
-      <At x={0.45 * width} y={height - 4} scale={(height - top - 4) / 180}>
-        <g strokeWidth={2.5} style={{ stroke: EDGE }}>
-          <rect x={-46} y={-180} width={92} height={180} style={{ fill: SCENERY.wood }} />
-          <path d="M-34 0 V-100 a34 34 0 0 1 68 0 V0 Z" style={{ fill: SCENERY.sun }} />
-          <circle
-            cy={-157}
-            r={12}
-            style={{ fill: color(isInside ? "good" : isChecked ? "warning" : "gray") }}
-          />
-          <At x={-34} y={-55} rotate={isInside ? -65 : 0}>
-            <rect y={-5} width={70} height={10} rx={5} style={{ fill: color("warning") }} />
-          </At>
-        </g>
-      </At>
-      <At x={seat} y={floor - 18} scale={isWide ? 1 : 0.66}>
-        <Seat />
-      </At>
-      <At x={tickets.length > 0 ? seat + squeeze : 0.28 * width} y={floor}>
-        <Holder
-          name={fan}
-          look={lookOfFan(fan)}
-          ticket={tickets.length > 0 ? FIRST_NUMBER : null}
-          mood={isInside ? "worried" : "happy"}
-          lean={isInside ? 20 : 0}
-          isWide={isWide}
-        />
-      </At>
-      <At x={isInside ? seat - squeeze : (0.1 + 0.15 * walked) * width} y={floor}>
-        <Holder
-          name="Her friend"
-          look={lookOfFan(fan) + FRIEND}
-          ticket={hasSpare ? spare : null}
-          mood={isInside ? "happy" : isChecked ? "worried" : "neutral"}
-          lean={isInside ? 12 : 0}
-          isWide={isWide}
-        />
-      </At>
-      {isChecked && isIdempotent && (
-        <Bubble
-          x={0.45 * width - (isWide ? 22 : 16)}
-          y={top + 24}
-          side="left"
-          text={`Nice try.${isWide ? " " : "\n"}#${FIRST_NUMBER} is already in.`}
-          size={isWide ? 18 : 13}
-        />
-      )}
-      {isChecked && (
-        <Chip
-          x={seat}
-          y={top + (isWide ? 23 : 18)}
-          text={verdict}
-          hue={isIdempotent ? "good" : "bad"}
-          look="solid"
-          size={isWide ? 18 : 13}
-        />
-      )}
-    </>
-  );
+function verdictOf(arrivals: readonly Arrival[]): string {
+  if (isFair(arrivals)) return "Idempotent! One per seat.";
+  return arrivals[1]!.isInside ? "Two people, one seat!" : "A paid seat is empty!";
 }
 
-function Picture(props: PictureProps<Tickets>) {
-  const height = props.height / 2;
-  return [false, true].map((isIdempotent, i) => (
-    <At key={i} y={i * height}>
-      <Entrance {...props} height={height} isIdempotent={isIdempotent} />
-    </At>
-  ));
+function Picture({ width, height }: PictureProps<null>) {
+  const [chosen, setChosen] = useState<readonly Field[]>(["Time"]);
+  const isWide = width > 500;
+  const { hall, street, font, person, zoom, button } = isWide ? WIDE : NARROW;
+  const arrivals = arrivalsOf(chosen);
+  const [isSolved, isShared] = [isFair(arrivals), arrivals[1]!.isInside];
+  const pitch = width / FIELDS.length;
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <rect width={width} height={hall} rx={10} style={{ fill: SCENERY.velvet }} />
+      <rect y={hall} width={width} height={street - hall} style={{ fill: SCENERY.night }} />
+      <At x={0.4 * width} y={street - 20} scale={width / 440} opacity={0.3}>
+        <Skyline />
+      </At>
+      {[hall, street].map((y) => (
+        <rect key={y} y={y - 20} width={width} height={20} style={{ fill: SCENERY.stone }} />
+      ))}
+      <At x={0.09 * width} y={hall}>
+        <Door width={0.12 * width} height={street - hall - 20} />
+      </At>
+      <Cheer when={isSolved} />
+      <ExampleTag x={width - 8} y={font} anchor="end" size={13} />
+      <g aria-live="polite">
+        <Chip
+          x={8}
+          y={font + 2}
+          anchor="start"
+          text={verdictOf(arrivals)}
+          hue={isSolved ? "good" : "bad"}
+          look="solid"
+          size={font}
+        />
+      </g>
+      {SEATS.map((share) => (
+        <At key={share} x={share * width} y={hall - 20} scale={zoom}>
+          <Seat />
+        </At>
+      ))}
+      {arrivals.map((arrival) => {
+        const { name, seat, isInside } = arrival;
+        const side = isShared && seat === 0 ? (name === "Ann" ? 1 : -1) : 0;
+        const x = isInside
+          ? SEATS[seat]! * width + side * (isWide ? 46 : 35)
+          : PEOPLE[name].outside * width;
+        const mood = !isInside ? "sad" : side > 0 ? "worried" : "happy";
+        return (
+          <At key={name} x={x} y={isInside ? hall : street}>
+            <Holder arrival={arrival} mood={mood} lean={side ? 14 : 0} isWide={isWide} />
+            {!isInside && isWide && <Bubble y={-person - 36} text={PEOPLE[name].says} size={16} />}
+            {!isInside && !isWide && <Chip y={-person - 49} text="Code used" hue="bad" size={13} />}
+          </At>
+        );
+      })}
+      <Text x={width / 2} y={street + 0.8 * font} text="Print in each ticket’s code:" size={font} />
+      {FIELDS.map((field, i) => {
+        const isOn = chosen.includes(field);
+        const next = isOn ? chosen.filter((one) => one !== field) : [...chosen, field];
+        return (
+          <At key={field} x={pitch * (i + 0.5)} y={height - button / 2 - 4}>
+            <Button
+              label={`${isOn ? "Remove" : "Add"} ${field}`}
+              width={pitch - 10}
+              height={button}
+              onPress={() => setChosen(next)}
+            >
+              <At x={1.5 * font - pitch / 2}>
+                <circle r={0.6 * font} strokeWidth={2} style={{ fill: "none", stroke: EDGE }} />
+                {isOn && <Mark kind="check" size={1.4 * font} />}
+              </At>
+              <Text x={0.8 * font} text={field} size={font + 1} />
+            </Button>
+          </At>
+        );
+      })}
+    </>
+  );
 }
 
 export default {
@@ -195,9 +171,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { fan, tickets } }) =>
-    tickets.length > 1
-      ? `With a new number, ${fan}’s spare ticket would let her friend in. With the same number, it wouldn’t.`
-      : `${fan} has no spare ticket yet.`,
+  describe: () =>
+    "The door accepts each ticket code once. Ann has a ticket, and her friend has its duplicate. Ann’s second order is for Dad, and Ben’s first order is for himself. Buttons choose what the code includes.",
   Picture,
-} satisfies Drawing<Tickets>;
+} satisfies Drawing<null>;

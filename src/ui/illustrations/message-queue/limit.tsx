@@ -8,6 +8,7 @@ import {
   EDGE,
   FAINT,
   Handle,
+  Head,
   Person,
   SCENERY,
   Text,
@@ -61,6 +62,19 @@ function Slot({ size, isFull }: { readonly size: number; readonly isFull: boolea
   );
 }
 
+/** Draws a face for each of the latest rejections, leftward from the origin. */
+function TurnedAway({ count, size }: { readonly count: number; readonly size: number }) {
+  if (count === 0) return null;
+  return (
+    <>
+      <Text anchor="end" text={`“Try later” × ${count}`} hue="warning" size={size} />
+      {Array.from({ length: Math.min(count, size > 13 ? 9 : 4) }, (_, i) => (
+        <Head key={i} look={i + 2} x={-size * (9 + 1.9 * i)} size={1.5 * size} mood="worried" />
+      ))}
+    </>
+  );
+}
+
 function Picture({ facts, width, height }: PictureProps<Pressure>) {
   const [left, size, zoom] = width > 500 ? [84, 18, 1] : [46, 13, 0.66];
   const slot = (width - left - 28) / SLOTS;
@@ -83,6 +97,9 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         <Robot face="up" />
       </At>
       <Text x={left} y={16} anchor="start" text={`Limit: ${facts.capacity} jobs`} size={size} />
+      <At x={width - 12} y={16}>
+        <TurnedAway count={facts.rejections} size={size} />
+      </At>
       <rect
         x={left - 3}
         y={32}
@@ -115,7 +132,7 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         x={14}
         y={row + size - 2}
         anchor="start"
-        text={isEarly ? "No tickets yet" : `${result}${isMet ? " ✓" : ""}`}
+        text={isEarly ? "Measuring…" : `${result}${isMet ? " ✓" : ""}`}
         hue={hue}
         look="solid"
         size={size + 2}

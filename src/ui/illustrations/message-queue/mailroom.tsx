@@ -43,8 +43,9 @@ const isJob = (message: Traveler): boolean => message.fate === "flying" && !isRe
 /** Shortens the label of a lost message, and of an ack on a phone. */
 function shortened(message: Traveler, broker: string, isWide: boolean): Traveler {
   const { label, from, fate } = message;
+  // A delivery that is lost right away is marked farther down, so that its label clears the belt.
   if (fate === "lost" && from === broker && !isReply(message))
-    return { ...message, label: "delivery" };
+    return { ...message, label: "delivery", progress: Math.max(message.progress, 0.7) };
   if (!label.startsWith("ack")) return message;
   if (fate === "lost") return { ...message, label: "ack" };
   return isWide ? message : { ...message, label: from === broker ? "stored" : "ack: done" };
@@ -295,11 +296,19 @@ function Picture(props: PictureProps<Mailroom>) {
       {producers.map((id, i) => {
         const side = i === 0 ? -1 : 1;
         const x = middle + side * (middle - site - 6);
+        const rejection = rejected.find(({ to }) => to === id);
         return (
           <g key={id}>
             <At x={x} y={street - 1}>
               <Website
                 isRejected={rejected.some(({ to, fate }) => to === id && fate === "arrived")}
+                held={
+                  rejection && {
+                    name: rejection.label.replace(/^reject |!/g, ""),
+                    ink: rejection.value ?? "",
+                    isPoison: false,
+                  }
+                }
                 id={id}
                 isWide={isWide}
               />

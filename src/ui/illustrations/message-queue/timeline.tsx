@@ -156,18 +156,24 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
 }
 
 function Picture({
-  facts: { broker, fan, rounds, span },
+  facts: { broker, fan, rounds, span, workers: staff },
   width,
   height,
   time,
 }: PictureProps<Deliveries>) {
+  const { isForChild } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 250];
-  const [left, right] = [isWide ? 92 : 66, width - (isTall ? 16 : isWide ? 118 : 74)];
+  const [left, right] = [
+    isWide ? (isTall ? 92 : 126) : 66,
+    width - (isTall ? 16 : isWide ? 118 : 74),
+  ];
   const start = rounds[0]?.sent ?? time;
   const xAt = (at: number): number => left + (right - left) * Math.min(1, (at - start) / span);
   const half = isTall && isWide ? 20 : 11;
   const top = 2.6 * half + 4;
-  const workers = [...new Set(rounds.map(({ worker }) => worker))];
+  const busy = new Set(rounds.map(({ worker }) => worker));
+  // The backup has a line from the start, so that its idle time is visible.
+  const workers = [...new Set([...busy, ...staff])].slice(0, Math.max(2, busy.size));
   const first = top + (isTall ? 0.42 * height : 56);
   const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.1 : 1, workers.length - 1);
   const yOf = (worker: string): number => first + pitch * workers.indexOf(worker);
@@ -193,6 +199,11 @@ function Picture({
         <At key={id} y={id === broker ? top : yOf(id)}>
           {isTall && id !== broker && (
             <At x={left / 2 + 4} y={-12} scale={isWide ? 0.85 : 0.6}>
+              <Robot face="up" />
+            </At>
+          )}
+          {!isTall && isWide && !isForChild && id !== broker && (
+            <At x={26} y={17} scale={0.56}>
               <Robot face="up" />
             </At>
           )}

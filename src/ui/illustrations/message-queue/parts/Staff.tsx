@@ -1,5 +1,5 @@
 /** The workers at their desks, and the websites that produce the jobs. */
-import type { Desk } from "../../../../protocols/message-queue/mailroom.ts";
+import type { Desk, Parcel } from "../../../../protocols/message-queue/mailroom.ts";
 import {
   At,
   Chip,
@@ -207,6 +207,8 @@ export function Worker({
 }
 
 interface WebsiteProps {
+  /** The job that the broker rejected, which the website keeps for another try. */
+  readonly held: Parcel | undefined;
   readonly id: string;
   readonly isWide: boolean;
   /** Whether the broker just rejected its job. */
@@ -214,7 +216,7 @@ interface WebsiteProps {
 }
 
 /** Draws a producer as a browser window, or as a waiter in the child's story. */
-export function Website({ id, isWide, isRejected }: WebsiteProps) {
+export function Website({ id, isWide, isRejected, held }: WebsiteProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const [width, height] = isWide ? [112, 48] : [58, 30];
@@ -253,11 +255,14 @@ export function Website({ id, isWide, isRejected }: WebsiteProps) {
             rx={4}
             style={{ fill: color(isDown ? "gray" : isRejected ? "warning" : "blue") }}
           />
-          {isWide && (
-            <Emblem name={isRejected ? "stop-sign" : "shopping-cart"} x={-34} y={6} size={26} />
+          {isWide && !held && <Emblem name="shopping-cart" x={-34} y={6} size={26} />}
+          {isWide && held && (
+            <At x={-32} y={6}>
+              <Box parcel={held} width={40} />
+            </At>
           )}
           <Text
-            x={isWide ? 16 : 0}
+            x={isWide ? 21 : 0}
             y={height / 8}
             text={id}
             size={isWide ? 16 : 13}

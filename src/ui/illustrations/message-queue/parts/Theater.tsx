@@ -57,6 +57,7 @@ function remarkOf(crowd: readonly Fan[], { fans, dead }: Mailroom): string | nul
   if (fan.isOvertaken) return "Hey, I was\nhere first!";
   if (fan.tickets === 0) return null;
   if (dead?.some(({ name }) => name === fan.name)) return "Failed? I’m in\nthe front row!";
+  if (fans.some(({ state }) => state === "dead")) return "Finally,\nmy turn!";
   return fans.filter(({ isOvertaken }) => isOvertaken).length > 1 ? "Line?\nWhat line?" : null;
 }
 
@@ -94,7 +95,7 @@ function Guest({
   };
   const bust = Math.min(height - 29, 1.15 * room);
   if (room < 32 || rows > 1)
-    return <Head {...who} y={-height / 2} size={Math.min(34, room - 2, height / rows - 2)} />;
+    return <Head {...who} y={-height / 2} size={Math.min(32, 0.8 * room, height / rows - 6)} />;
   if (room < 130)
     return (
       <>
@@ -164,7 +165,7 @@ function Audience({ count, width }: { readonly count: number; readonly width: nu
           look={look}
           mood="happy"
           x={width * (0.12 + 0.16 * look)}
-          size={0.16 * width}
+          size={0.135 * width}
         />
       ))}
       <Text
