@@ -301,6 +301,6 @@ export const whatIfs = [
   stream("stream", false),
   stream("atomic-stream", true),
   whatIf("copies", { name: "exactly-once/copies", title: "Which requests are safe to repeat?" }),
-  whatIf("write-order", { name: "exactly-once/order", title: "What if the ID came first?" }),
+  whatIf("write-order", { name: "exactly-once/order", title: "Is any order of writes safe?" }),
   whatIf("names", { name: "exactly-once/names", title: "How many times can a payment run?" }),
 ];

@@ -2,7 +2,6 @@
 import { useState } from "react";
 import {
   At,
-  color,
   Envelope,
   ExampleTag,
   Head,
@@ -14,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { Coins } from "./parts/Coins.tsx";
 
 const REQUESTS = [
   { text: "Subtract 10", isIdempotent: false },
@@ -21,25 +21,6 @@ const REQUESTS = [
   { text: "−10, with an ID", isIdempotent: true },
 ];
 const COUNTS = [1, 2, 3, 4, 5, 6];
-
-/** Draws what is left of 100 coins, upward from the origin. */
-function Stack({ coins }: { readonly coins: number }) {
-  return Array.from({ length: 10 }, (_, i) => (
-    <rect
-      key={i}
-      x={(i % 2) - 48}
-      y={-11 * (i + 1)}
-      width={46}
-      height={11}
-      rx={5.5}
-      strokeDasharray={10 * i < coins ? undefined : "3 3"}
-      style={{
-        fill: 10 * i < coins ? SCENERY.sun : "none",
-        stroke: color(10 * i < coins || i === 9 ? "brown" : "bad"),
-      }}
-    />
-  ));
-}
 
 function Picture({ width, height }: PictureProps<null>) {
   const [copies, setCopies] = useState(2);
@@ -57,8 +38,8 @@ function Picture({ width, height }: PictureProps<null>) {
           <At key={text} x={width * (0.175 + 0.325 * i)} y={38} scale={scale}>
             <Panel x={-58} y={0} width={116} height={208} hue={hue} />
             <Text y={20} text={text} size={14} weight={800} />
-            <At y={152}>
-              <Stack coins={coins} />
+            <At x={-25} y={152}>
+              <Coins count={coins} />
             </At>
             <Head id="bob" x={28} y={128} size={42} mood={coins === 90 ? "happy" : "sad"} />
             <Text y={170} text={`100 → ${coins}`} size={19} weight={800} />

@@ -1,71 +1,187 @@
-/** A what-if: the bank crashes between its writes, with the coins first or with the ID first. */
-import type { Bank } from "../../../protocols/exactly-once/street.ts";
-import { At, Bubble, Chip, Person, SCENERY, Text } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Building } from "./parts/Building.tsx";
+/** A puzzle: the learner reorders a payment's writes and moves the crash, to cause every kind of disaster. */
+import { useState } from "react";
+import {
+  At,
+  Bubble,
+  color,
+  Emblem,
+  ExampleTag,
+  Mark,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Pressable } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
+import { Coins } from "./parts/Coins.tsx";
+import { aftermathOf, DISASTERS, moved, OPENING } from "./parts/writes.ts";
+import type { Aftermath, Disaster, Write } from "./parts/writes.ts";
 
-/** Returns the bank as Bob's retry finds it. */
-const bankWith = (moved: number, ids: Bank["ids"]): Bank => ({
-  id: "bank",
-  accounts: [
-    { owner: "bob", coins: 100 - moved, opening: 100, spent: moved },
-    { owner: "carol", coins: 100 + moved, opening: 100, spent: 0 },
-  ],
-  ids,
-  keepsIdsInMemory: false,
-  changes: null,
-  isAtomic: false,
-  missing: 0,
-});
+const WIDE = { font: 20, card: 84, person: 104, goals: 64 };
+const NARROW = { font: 13, card: 58, person: 62, goals: 50 };
 
-const CASES = [
-  {
-    title: "Coins first, then a crash",
-    bank: bankWith(10, []),
-    finds: "#1? That’s new.",
-    victim: "bob",
-    says: "But I\npaid!",
-    harm: "The retry will pay again",
-  },
-  {
-    title: "ID first, then a crash",
-    bank: bankWith(0, [{ client: "bob", id: 1, answer: "Done", durable: true }]),
-    finds: "#1? Already paid.",
-    victim: "carol",
-    says: "I got\nzero!",
-    harm: "The retry will be skipped",
-  },
-];
+const WRITES = { debit: "Bob −10", credit: "Carol +10", id: "ID #1" };
+const PLACES = ["first", "after 1 write", "after 2 writes", "last"];
+const START = { order: ["debit", "credit", "id"] as readonly Write[], saved: 2 };
 
-function Picture({ width, height }: PictureProps<null>) {
-  const isWide = width > 500;
-  const [size, person, margin] = isWide ? [20, 124, 48] : [13, 62, 34];
-  const [half, ground, left] = [width / 2 - 3, height - margin, 0.95 * person];
-  return CASES.map(({ title, bank, finds, victim, says, harm }, i) => (
-    <At key={title} x={i * (half + 6)}>
-      <rect width={half} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={ground - 12}
-        width={half}
-        height={margin + 12}
-        rx={12}
-        style={{ fill: SCENERY.grass }}
-      />
-      <Text x={half / 2} y={margin / 2} text={title} size={size + 1} weight={800} />
-      <At x={left} y={margin}>
-        <Building
-          bank={bank}
-          width={half - left - 6}
-          height={ground - margin}
-          isShut={false}
-          remark={isWide ? finds : undefined}
+/** Each outcome has a name, and a remark by Bob and by Carol. */
+const OUTCOMES = {
+  twice: ["Bob pays\ntwice", "Hey, my coins!", "Ooh, a tip!"],
+  skipped: ["No coins\nmove", "It says “Done.”", "I got zero!"],
+  vanished: ["Coins\nvanish", "Where’d it go?", "Not to me!"],
+  minted: ["Free\nmoney", "Tell no one.", "Jackpot!"],
+  fine: ["", "Paid once.", "Thanks!"],
+} as const;
+
+/** Draws what the retry finds, and how Bob and Carol end up. They stand on y = 0. */
+function Retry({ after, width }: { readonly after: Aftermath; readonly width: number }) {
+  const { font, person } = width > 500 ? WIDE : NARROW;
+  const { disaster, isRecognized } = after;
+  const [, ...remarks] = OUTCOMES[disaster ?? "fine"];
+  const isHurt = {
+    bob: disaster === "twice" || disaster === "vanished",
+    carol: disaster === "skipped" || disaster === "vanished",
+  };
+  return (
+    <g aria-live="polite">
+      {(["bob", "carol"] as const).map((id, i) => (
+        <At key={id} x={width * (0.16 + 0.68 * i)}>
+          <Person id={id} y={-person / 2} size={person} mood={isHurt[id] ? "sad" : "happy"} />
+          {width > 500 && (
+            <At x={i === 0 ? 80 : -80} scale={0.75}>
+              <Coins count={after[id]} />
+            </At>
+          )}
+          <Bubble y={-person - 4} text={remarks[i]!} size={font} />
+          <Text y={font} text={`${OPENING} → ${after[id]}`} size={font + 3} weight={800} />
+        </At>
+      ))}
+      <At x={width / 2} y={-0.55 * person}>
+        <Text y={-2.8 * font - 8} text="Bob retries #1." size={font} hue="gray" />
+        <Emblem name="bank" y={0.38 * person} size={0.6 * person} />
+        <Bubble
+          y={0.06 * person}
+          text={isRecognized ? "#1? Seen it!" : "#1? That’s new."}
+          hue="indigo"
+          size={font}
         />
       </At>
-      <Person id={victim} x={left / 2} y={ground - person / 2} size={person} mood="sad" />
-      <Bubble x={left / 2} y={ground - person - 6} text={says} size={size} />
-      <Chip x={half / 2} y={ground + margin / 2} text={harm} hue="bad" look="solid" size={size} />
-    </At>
-  ));
+    </g>
+  );
+}
+
+/** Lists the disasters, from the top left corner. */
+function Goals(props: {
+  readonly found: readonly (Disaster | null)[];
+  readonly current: Disaster | null;
+  readonly width: number;
+}) {
+  const { font, goals } = props.width > 500 ? WIDE : NARROW;
+  const pitch = (props.width - 8) / DISASTERS.length;
+  return DISASTERS.map((disaster, i) => {
+    const isFound = props.found.includes(disaster);
+    const hue = disaster === props.current ? "bad" : isFound ? undefined : "gray";
+    return (
+      <At key={disaster} x={8 + pitch * i}>
+        <Panel x={0} y={0} width={pitch - 8} height={goals - 6} hue={hue} isDashed={!isFound} />
+        <Text x={pitch / 2 - 4} y={goals / 2 - 3} text={OUTCOMES[disaster][0]} size={font} />
+        {isFound && <Mark kind="check" x={pitch - 14} y={2} size={1.3 * font} />}
+      </At>
+    );
+  });
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [{ order, saved }, setPlan] = useState(START);
+  const [found, setFound] = useState([aftermathOf(START.order, START.saved).disaster]);
+  const [held, setHeld] = useState<{ write: Write; dx: number } | null>(null);
+  const { font, card, goals } = width > 500 ? WIDE : NARROW;
+  const [left, top] = [1.5 * font + 4, 2.4 * font];
+  const pitch = (width - 2 * left) / order.length;
+  const [rail, ground] = [top + card + 20, height - goals - 2 * font - 10];
+  const after = aftermathOf(order, saved);
+  const change = (plan: typeof START): void => {
+    const { disaster } = aftermathOf(plan.order, plan.saved);
+    setPlan(plan);
+    if (!found.includes(disaster)) setFound([...found, disaster]);
+  };
+  const move = (write: Write, place: number): void =>
+    change({ order: moved(order, write, place), saved });
+  const dial = createDial(
+    "Crash",
+    [...PLACES.keys()],
+    [saved, (count) => change({ order, saved: count })],
+    (count) => PLACES[count]!,
+  );
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={ground}
+        width={width}
+        height={height - ground}
+        rx={12}
+        style={{ fill: SCENERY.wall }}
+      />
+      <Cheer when={DISASTERS.every((disaster) => found.includes(disaster))} />
+      <Text x={left} y={top / 2} anchor="start" text="The bank’s writes, in order →" size={font} />
+      <ExampleTag x={width - 8} y={top / 2 - 2} anchor="end" size={13} />
+      <At x={left + pitch * saved} y={top}>
+        <path d={`M0 0 V${rail - top}`} strokeWidth={4} style={{ stroke: color("bad") }} />
+        <Emblem name="collision" y={card / 2} size={0.6 * card} />
+      </At>
+      {START.order.map((write) => {
+        const place = order.indexOf(write);
+        const [isSaved, long] = [place < saved, 0.72 * pitch];
+        return (
+          <Grab
+            key={write}
+            onMove={({ offset }) => setHeld({ write, dx: offset[0] })}
+            onEnd={(drag) => {
+              setHeld(null);
+              if (drag) move(write, Math.max(0, Math.floor((drag.at[0] - left) / pitch)));
+            }}
+          >
+            <At x={left + pitch * (place + 0.5) + (held?.write === write ? held.dx : 0)} y={top}>
+              <Pressable
+                label={`Move ${WRITES[write]}`}
+                onPress={() => move(write, place === 0 ? order.length - 1 : 0)}
+              >
+                <Panel
+                  x={-long / 2}
+                  y={0}
+                  width={long}
+                  height={card}
+                  hue="blue"
+                  isDashed={!isSaved}
+                />
+                <Text y={0.36 * card} text={WRITES[write]} size={1.2 * font} weight={800} />
+                <Text
+                  y={0.73 * card}
+                  text={isSaved ? "on disk" : "lost"}
+                  hue={isSaved ? "good" : "bad"}
+                  size={font}
+                />
+              </Pressable>
+            </At>
+          </Grab>
+        );
+      })}
+      <Thumb dial={dial} at={(count) => [left + pitch * count, rail]} />
+      <At y={ground}>
+        <Retry after={after} width={width} />
+      </At>
+      <At y={height - goals}>
+        <Goals found={found} current={after.disaster} width={width} />
+      </At>
+    </>
+  );
 }
 
 export default {
@@ -74,6 +190,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "If the bank crashes after moving the coins, Bob’s retry pays twice. If it crashes after saving the ID, Carol is never paid.",
+    "A payment is three writes, and a crash loses the ones after it. Buttons reorder the writes, and a slider moves the crash. Make Bob pay twice, move no coins, make coins vanish, and create free money.",
   Picture,
 } satisfies Drawing<null>;

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Envelope,
   ExampleTag,
   Explained,
   Panel,
@@ -68,17 +69,48 @@ function List({ adder, cell, font }: { adder: Adder; cell: number; font: number 
   );
 }
 
+/** A pile shows at most this many emails. */
+const PILE = 3;
+
+/** Draws the emails about each payment as a pile, with the repeats on top. It's centered on x = 0 and stands on y = 0. */
+function Inbox({ emails, font }: { readonly emails: readonly number[]; readonly font: number }) {
+  return (
+    <>
+      <Text y={-0.7 * font} text="Carol’s inbox" size={font} />
+      <path
+        d={`M${-3.8 * font} ${-2.4 * font} v${font} h${7.6 * font} v${-font}`}
+        strokeWidth={3}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      {emails.flatMap((count, i) =>
+        Array.from({ length: Math.min(count, PILE) }, (_, n) => (
+          <Envelope
+            key={`${i} ${n}`}
+            x={2.4 * font * (i - 1)}
+            y={-font * (2.3 + 1.55 * n)}
+            size={2.1 * font}
+            hue={n > 0 ? "bad" : "blue"}
+          />
+        )),
+      )}
+    </>
+  );
+}
+
+const isSpammed = ({ emails }: Adder): boolean => emails.some((count) => count > 1);
+
 function robotSays(adder: Adder, isAtomic: boolean): string {
   const amount = PAYMENTS[adder.offset];
   if (isFinished(adder)) return "All done!";
   if (adder.hasJustCrashed) return `Where was I? The\noffset says ${amount} is next.`;
   if (!adder.isHalfway) return `The ${amount} is next.`;
   return isAtomic
-    ? `I added the ${amount}, but\nnothing is saved yet.`
+    ? `I emailed Carol, but\nthe ${amount} isn’t saved yet.`
     : `I saved the total,\nbut not the offset.`;
 }
 
 function carolSays(adder: Adder, isAtomic: boolean): string {
+  if (isAtomic && isSpammed(adder)) return "I already got\nthat email!";
   if (!isFinished(adder)) return `I earned ${TRUE_TOTAL}.`;
   if (adder.total === TRUE_TOTAL)
     return isAtomic ? "Exactly right!" : "Exactly right.\nCrash it harder!";
@@ -102,18 +134,27 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={0.52 * width} y={floor - 16} anchor="middle" size={13} />
+      {isAtomic && (
+        <At x={0.575 * width} y={floor - 4}>
+          <Inbox emails={adder.emails} font={font} />
+        </At>
+      )}
       <Cheer when={!isAtomic && isDone && adder.total === TARGET} />
       <At x={0.24 * width} y={floor - figure / 2 - 4}>
         <Emblem name="robot" size={figure} />
         {adder.hasJustCrashed && <Emblem name="collision" x={-0.8 * figure} size={0.8 * figure} />}
         <Bubble y={-figure / 2 - 4} text={robotSays(adder, isAtomic)} size={font} />
       </At>
-      <At x={0.8 * width} y={floor - figure / 2 - 4}>
-        <Person id="carol" size={figure} mood={isWrong ? "sad" : "happy"} />
+      <At x={0.83 * width} y={floor - figure / 2 - 4}>
+        <Person
+          id="carol"
+          size={figure}
+          mood={isWrong || (isAtomic && isSpammed(adder)) ? "sad" : "happy"}
+        />
         <Bubble y={-figure / 2 - 4} text={carolSays(adder, isAtomic)} size={font} />
       </At>
       <Panel x={8} y={floor} width={width - 16} height={0.4 * height} />
+      <ExampleTag x={width - 16} y={0.82 * height - 16} anchor="end" size={13} />
       <At x={0.1 * width} y={middle - 4}>
         <List adder={adder} cell={cell} font={font} />
       </At>
@@ -166,6 +207,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `A program adds up payments of ${PAYMENTS.join(", ")}. It saves its total and its offset ${facts ? "together" : "separately"}. Buttons run its next step or crash it.`,
+    `A program adds up payments of ${PAYMENTS.join(", ")}. It saves its total and its offset ${facts ? "together, and emails Carol about each payment" : "separately"}. Buttons run its next step or crash it.`,
   Picture,
 } satisfies Drawing<boolean>;

@@ -173,7 +173,13 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
           />
         )}
         {rows.map((attempt, i) => (
-          <At key={attempt.request.message} y={pitch * (i - (shown.length - 1) / 2)}>
+          // In the lab, rows change too often to glide past each other's labels.
+          <At
+            key={
+              isLab ? `${i} of ${rows.length}: ${attempt.request.message}` : attempt.request.message
+            }
+            y={pitch * (i - (shown.length - 1) / 2)}
+          >
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
               isSlow={isSlow(attempt)}
@@ -199,7 +205,9 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
         <Chip
           x={(left + right) / 2}
           y={Math.max(18 - band / 2, -90)}
-          text="link down"
+          text={
+            shown.some(({ request }) => request.fate === "stalled") ? "link stalled" : "link down"
+          }
           hue="bad"
           size={13}
         />

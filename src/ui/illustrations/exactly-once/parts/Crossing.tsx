@@ -41,18 +41,19 @@ export function isOverlapping(attempts: readonly Attempt[]): boolean {
 /** Returns the height of each attempt's send, arrival, and answer, and of an outage's ends. Only their order is to scale. */
 function levelsOf(attempts: readonly Attempt[], outage: Outage | null) {
   const levels = attempts.map(() => [0, 0, 0]);
+  const isPaused = outage?.status === "paused" && outage.until === null;
   const events = attempts.flatMap(({ sent, request, response }, i) =>
     [sent, request.ended, ...(response ? [response.ended] : [])].map((time, step) => ({
       i,
       step,
-      // The oldest message in flight is the slowest, so it will end last.
-      time: time ?? FUTURE + attempts.length - i,
+      // Requests wait for a paused bank in order. Otherwise, the oldest is the slowest, so it will end last.
+      time: time ?? FUTURE + (isPaused ? i + 1 : attempts.length - i),
     })),
   );
   const ends = (outage ? [outage.from, outage.until] : []).map((time, step) => ({
     i: null,
     step,
-    time: time ?? FUTURE,
+    time: time ?? (isPaused ? 2 * FUTURE : FUTURE),
   }));
   const band: number[] = [];
   const last = { client: -Infinity, bank: -Infinity };

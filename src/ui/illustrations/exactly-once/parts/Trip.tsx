@@ -254,7 +254,7 @@ export function Trip({
         <Chip
           x={(left + right) / 2}
           y={-label - size - 22}
-          text="Held up by an outage"
+          text="Held up by the stall"
           hue="warning"
           size={13}
         />

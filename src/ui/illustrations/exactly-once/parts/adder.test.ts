@@ -21,3 +21,8 @@ test("a crash between payments is harmless", () => {
 test("with a transaction, the same crashes count each payment once", () => {
   expect(play("sxsssxssss", true)).toMatchObject({ total: TRUE_TOTAL, counts: [1, 1, 1] });
 });
+
+test("a transaction doesn't take back an email", () => {
+  expect(play("sxssssss", true)).toMatchObject({ total: TRUE_TOTAL, emails: [2, 1, 1] });
+  expect(play("xssxssxss", true).emails).toEqual([1, 1, 1]);
+});

@@ -12,6 +12,8 @@ export interface Adder {
   readonly offset: number;
   /** How many times each payment is included in the total on disk. */
   readonly counts: readonly number[];
+  /** How many emails went out about each payment. A crash can't take them back. */
+  readonly emails: readonly number[];
   /** Whether the program has added the payment at the offset. Only its memory holds this. */
   readonly isHalfway: boolean;
   readonly hasJustCrashed: boolean;
@@ -21,6 +23,7 @@ export const NEW_ADDER: Adder = {
   total: 0,
   offset: 0,
   counts: PAYMENTS.map(() => 0),
+  emails: PAYMENTS.map(() => 0),
   isHalfway: false,
   hasJustCrashed: false,
 };
@@ -29,11 +32,12 @@ export const isFinished = ({ offset }: Adder): boolean => offset === PAYMENTS.le
 
 /** Runs the next step. In a transaction, the total reaches the disk only together with the offset. */
 export function step(adder: Adder, isAtomic: boolean): Adder {
-  const { total, offset, counts, isHalfway } = adder;
+  const { total, offset, counts, emails, isHalfway } = adder;
   const savesTotal = isAtomic ? isHalfway : !isHalfway;
   return {
     total: savesTotal ? total + PAYMENTS[offset]! : total,
     counts: savesTotal ? counts.with(offset, counts[offset]! + 1) : counts,
+    emails: isHalfway ? emails : emails.with(offset, emails[offset]! + 1),
     offset: isHalfway ? offset + 1 : offset,
     isHalfway: !isHalfway,
     hasJustCrashed: false,
