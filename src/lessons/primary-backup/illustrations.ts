@@ -459,6 +459,10 @@ const handoff = figureMetric("handoff", (): Illustration<object> => ({
 export const illustrations = [
   ranking,
   handoff,
+  fixedPicture("covers", {
+    name: "primary-backup/covers",
+    title: "What if any server could take uploads?",
+  }),
   fixedPicture("readers", { name: "primary-backup/readers", title: "Who can read from a backup?" }),
   albums,
   roads,

@@ -27,8 +27,10 @@ import { verdictOf } from "./parts/verdict.ts";
 import { photoIn, Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
-/** The clients delete these photos from their phones as soon as they're saved. */
-const DELETED = new Set<string | null>(["Wedding", "Beach"]);
+/** The clients delete their photos as soon as they're saved, except for Puppy and the final challenge's spare. */
+const isKept = (photo: string | null, isChallenge: boolean) =>
+  photo === "Puppy" || (isChallenge && photo === "Cake");
+const CLOSED = { text: "You see only what the servers report", hue: "gray" } as const;
 const STEPS = ["1. Detect", "2. Fence", "3. Promote", "4. Redirect"];
 
 function layoutOf(width: number, height: number) {
@@ -68,6 +70,9 @@ function isNews(message: Traveler, albums: Albums["albums"], all: readonly Trave
   const isAsked = all.some(
     (one) => CLIENTS.includes(one.from) && one.to === to && one.fate === "flying",
   );
+  // A new primary that has only the first photo has shipped nothing that the story cares about.
+  if (label.startsWith("has") && recipient?.photos.length === 1 && recipient.epoch > 1)
+    return false;
   if (label.startsWith("has"))
     return (
       albums.every(({ epoch }) => epoch === 1) ||
@@ -198,7 +203,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     !isPlain && !callsOf("op").some(({ label }) => label.endsWith("is primary"));
   const verdict = isOpen
     ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
-    : null;
+    : CLOSED;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -243,7 +248,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               screen={screen}
               isRobbed={isRobbed}
               isWorried={!isLab && isImpatient(screen, time)}
-              isDeleted={isTrusting && DELETED.has(screen.photo) && screen.outcome === "ok"}
+              isDeleted={
+                isTrusting && !isKept(screen.photo, isChallenge) && screen.outcome === "ok"
+              }
               size={phone}
               isLab={isLab}
             />

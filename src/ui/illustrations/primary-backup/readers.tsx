@@ -18,7 +18,7 @@ import {
 import { Grab, type Drag } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Book } from "./parts/Book.tsx";
+import { Book, HEALTHY } from "./parts/Book.tsx";
 import { Photo } from "./parts/Photo.tsx";
 import { READERS, resultsOf, SERVERS, type Result } from "./parts/routing.ts";
 
@@ -27,16 +27,6 @@ const LOOKS = {
   stale: { mood: "sad", mark: "cross" },
   overloaded: { mood: "asleep", mark: "waiting" },
 } as const;
-
-/** The state of a server that is running normally. */
-const HEALTHY = {
-  epoch: 1,
-  isSealed: false,
-  isDown: false,
-  isWaiting: false,
-  erased: 0,
-  report: null,
-};
 
 function newsOf(choices: readonly number[], results: readonly Result[]) {
   const [stale, stuck] = [results.indexOf("stale"), results.indexOf("overloaded")];

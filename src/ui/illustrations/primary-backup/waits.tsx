@@ -23,8 +23,16 @@ const MODES: Readonly<Record<string, readonly [name: string, backups: number]>> 
   "semi-synchronous": ["Semi-synchronous", 1],
   synchronous: ["Synchronous", 2],
 };
-/** The time that a timeline covers, in simulated µs. */
-const SPAN = 1_050_000;
+/** What waiting for this many backups promises about an acknowledged photo. */
+const PROMISES = [
+  { text: "1 crash can lose it", hue: "bad" },
+  { text: "survives 1 crash", hue: "good" },
+  { text: "survives 2 crashes", hue: "good" },
+] as const;
+/** The time that a timeline covers, in simulated µs. A single write gets a closer view. */
+const SPANS = { several: 1_050_000, single: 850_000 };
+/** How long a client waits before looking impatient. */
+const BRIEF = 395_000;
 /** How long a client waits before dozing off. */
 const PATIENCE = 800_000;
 /** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. */
@@ -32,6 +40,11 @@ const WIDE = { margin: 62, title: 20, bar: 48, shelf: 113, photo: 50, size: 18 }
 const NARROW = { margin: 38, title: 12, bar: 32, shelf: 71, photo: 34, size: 13 };
 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
+
+function moodOf(waited: number, isSaved: boolean) {
+  if (waited > PATIENCE) return "asleep";
+  return isSaved && waited < BRIEF ? "happy" : "neutral";
+}
 
 /** Returns when each server first got the photo, in order. */
 const arrivalsOf = ({ hops, client }: Write) =>
@@ -48,7 +61,8 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
   // Only a primary that waits for a backup sends its update as soon as the request arrives.
   const dial = last?.mode === "semi-synchronous" ? dialFor("set delay") : null;
   const row = isTall ? height / 3 : height;
-  const xOf = (at: number) => margin + (Math.min(at, SPAN) / SPAN) * (width - margin - 20);
+  const span = isTall ? SPANS.several : SPANS.single;
+  const xOf = (at: number) => margin + (Math.min(at, span) / span) * (width - margin - 20);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
@@ -79,7 +93,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               x={margin / 2}
               y={bar - 8}
               size={0.62 * margin}
-              mood={waited > PATIENCE ? "asleep" : saved === null ? "neutral" : "happy"}
+              mood={moodOf(waited, saved !== null)}
             />
             <Text
               x={margin}
@@ -89,7 +103,25 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               size={size}
             />
             <Arrow from={[margin, bar]} to={[width - 10, bar]} width={1.5} />
-            <Text x={width - 12} y={title} anchor="end" text="time →" hue="gray" size={13} />
+            {i === 0 && (
+              <Text
+                x={width - 12}
+                y={isWide ? bar + 16 : title}
+                anchor="end"
+                text="time →"
+                hue="gray"
+                size={13}
+              />
+            )}
+            {saved !== null && (isWide || (isTall && i > 0)) && !isForChild && (
+              <Chip
+                x={width - 10}
+                y={isWide ? title - 2 : shelf + 20}
+                anchor="end"
+                {...PROMISES[backups]!}
+                size={isWide ? 16 : 13}
+              />
+            )}
             {arrivals.map(({ to, arrived }, j) => (
               <path
                 key={to}
@@ -105,14 +137,14 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
                   strokeWidth={0.7 * size}
                   style={{ stroke: color("bad") }}
                 />
-                {room > 60 && (
+                {room > (isWide ? 100 : 60) && (
                   <Text
                     x={xOf(waited) + 10}
                     y={bar + size + 1}
                     anchor="start"
                     hue="bad"
                     text={
-                      room > 130 && !isForChild ? `1 copy for ${seconds(safe - waited)}` : "1 copy"
+                      room > 160 && !isForChild ? `1 copy for ${seconds(safe - waited)}` : "1 copy"
                     }
                     size={isWide ? 14 : 13}
                   />
@@ -135,7 +167,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to }, j) => (
               <At key={to} x={places[j]!} y={shelf}>
                 <Photo photo={photo} size={side} />
-                <At x={-side / 2 + 3} y={-side / 2 + 8}>
+                <At x={-side / 2 + 3} y={-side / 2 + (isWide ? 0 : 8)}>
                   {isForChild ? (
                     <Head id={to} size={0.5 * side} />
                   ) : (

@@ -27,6 +27,16 @@ const RINGS = [-0.3, -0.1, 0.1, 0.3];
 /** A report that has come this far has reached the operator. */
 const ARRIVING = 0.7;
 
+/** The state of a server that is running normally. */
+export const HEALTHY = {
+  epoch: 1,
+  isSealed: false,
+  isDown: false,
+  isWaiting: false,
+  erased: 0,
+  report: null,
+};
+
 /** Returns what the operator knows about an album. */
 export function coverOf({ id, report, isDown }: Album, messages: readonly Traveler[]): string {
   const isFar = messages.some(
