@@ -68,3 +68,17 @@ test("Alice’s retry gets seat 3 after a gap, and seat 1 with Zab", () => {
   expect(factsOf<BoxOffice>("showtime", "1-gaps-allowed", 4.9).seats[2]!.owners).toEqual(["c1"]);
   expect(factsOf<BoxOffice>("showtime", "3-no-gap", 4.9).seats[0]!.owners).toEqual(["c1"]);
 });
+
+test.each([
+  ["3-no-gap", "Real Zab: every rule is on"],
+  ["1-gaps-allowed", "Bug: followers allow gaps"],
+  ["4-own-history", "Bug: the new leader ignores other histories"],
+  ["5-no-sync", "Bug: the new leader doesn’t share its history"],
+])("the title of %s names its version", (script, title) => {
+  expect(figureOf(play(scenario, `${script}.txt`, 3.9), "version")).toMatchObject({ title });
+});
+
+test("the picture knows when a new leader keeps its history to itself", () => {
+  expect(office("5-sync", 3.9).sharesHistory).toBe(true);
+  expect(office("5-no-sync", 3.9).sharesHistory).toBe(false);
+});

@@ -31,6 +31,7 @@ import {
   majorities,
   showtime,
   takeovers,
+  version,
 } from "../../protocols/zab/box-office.ts";
 import { clientConfig, clientNode } from "../../protocols/zab/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -192,6 +193,7 @@ export const scenario = lesson({
     ...takeovers,
     majorities,
     showtime,
+    version,
     ...locks,
     fiveBooths,
     watches,

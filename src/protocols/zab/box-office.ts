@@ -10,7 +10,7 @@ import {
 } from "#sdk";
 import { compare, formatZxid, tipOf, type Transaction, type Zxid } from "./history.ts";
 import type { ZabMessage } from "./messages.ts";
-import { EMPTY, LATEST, servers, SYNC } from "./state.ts";
+import { EMPTY, LATEST, NO_GAPS, servers, SYNC } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 /** How many seats and servers the pictures have room for. */
@@ -66,6 +66,8 @@ export interface BoxOffice {
   readonly first: number;
   readonly booths: readonly Booth[];
   readonly seats: readonly Seat[];
+  /** Whether a new leader sends its history to its followers. */
+  readonly sharesHistory: boolean;
   /** The progress of discovery, synchronization, and broadcast, in a picture of a takeover. */
   readonly phases?: readonly Phase[];
   /** Whether the picture compares the old majority with the new one. */
@@ -165,7 +167,8 @@ function boxOfficeOf(
       isSkipped: applied.some(({ seat }) => seat > number) && leader!.gaps.includes(number),
     };
   });
-  return { type: "illustration", name: "zab/box-office", title, facts: { first, booths, seats } };
+  const facts = { first, booths, seats, sharesHistory: ruleOn(world.settings, SYNC) };
+  return { type: "illustration", name: "zab/box-office", title, facts };
 }
 
 export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>({
@@ -219,6 +222,22 @@ export const showtime: typeof boxOffice = {
     ...boxOfficeOf(records, world, 1, "Who sits where on the night of the show?"),
     name: "zab/showtime",
   }),
+};
+
+const BUGS = [
+  [NO_GAPS, "Bug: followers allow gaps"],
+  [LATEST, "Bug: the new leader ignores other histories"],
+  [SYNC, "Bug: the new leader doesn’t share its history"],
+] as const;
+
+/** Names the rule that is turned off, so that runs of different versions can be told apart. */
+export const version: typeof boxOffice = {
+  ...boxOffice,
+  id: "version",
+  figure(records, world) {
+    const bug = BUGS.find(([rule]) => !ruleOn(world.settings, rule));
+    return boxOfficeOf(records, world, 1, bug?.[1] ?? "Real Zab: every rule is on");
+  },
 };
 
 export interface Lock {

@@ -5,7 +5,7 @@ export const examples = [
   figureMetric("entries", (): Illustration<null> => ({
     type: "illustration",
     name: "zab/entries",
-    title: "One gap, two kinds of entries",
+    title: "Can you break both box offices?",
     facts: null,
   })),
   figureMetric("sync", (): Illustration<null> => ({

@@ -3,6 +3,7 @@ import type { Lock } from "../../../protocols/zab/box-office.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -10,6 +11,7 @@ import {
   Envelope,
   ExampleTag,
   Explained,
+  Mark,
   Person,
   SCENERY,
   Text,
@@ -100,7 +102,18 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
           style={{ fill: SCENERY.wood }}
         />
       </g>
-      <Chip x={places[0]!} y={lintel - 22} text="Backstage" hue="purple" look="solid" size={18} />
+      {step === "expired" ? (
+        <Bubble
+          x={places[0]! + 0.55 * door}
+          y={lintel + 6}
+          shift={-0.3 * door}
+          text={"Sorry, lock-1\nis too old!"}
+          hue="purple"
+          size={width > 500 ? 19 : 13}
+        />
+      ) : (
+        <Chip x={places[0]!} y={lintel - 22} text="Backstage" hue="purple" look="solid" size={18} />
+      )}
       {["guitar", "drum"].map((name, i) => (
         <At key={name} x={places[0]! + (i - 0.5) * 1.1 * door} y={lintel + 0.45 * size}>
           <Person look={4 + i} shirt="ink" mood="happy" size={0.65 * size} />
@@ -143,6 +156,20 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
                     size={width > 500 ? 20 : 14}
                   />
                 )}
+              </At>
+            )}
+            {isGone && (
+              <At x={-0.72 * door} y={-0.3 * size} rotate={-12}>
+                <rect
+                  x={-0.12 * size}
+                  y={-0.21 * size}
+                  width={0.24 * size}
+                  height={0.42 * size}
+                  rx={5}
+                  strokeWidth={2.5}
+                  style={{ fill: SCENERY.stone, stroke: EDGE }}
+                />
+                <Mark kind="cross" size={0.17 * size} />
               </At>
             )}
             <Text y={16} text={id} />

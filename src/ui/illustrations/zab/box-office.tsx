@@ -125,7 +125,7 @@ function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
       <Chip
         x={isRightward ? -inset : inset}
         anchor={isRightward ? "end" : "start"}
-        text={isBrief ? text : `got ${text}`}
+        text={isBrief ? text : `${text} arrived`}
         hue="blue"
         size={13}
       />
@@ -179,9 +179,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const labelOf = ({ label, to }: Traveler) => {
     if (nodeOf(to)?.view.caption === "One seat, please")
       return label.replace(/^(\d+) seats? sold/, "ticket $1");
-    return phases?.[1] === "skipped"
-      ? label.replace("copy my history", "I’m the leader").replace("copied", "okay")
-      : label;
+    return facts.sharesHistory
+      ? label
+      : label.replace("copy my history", "I’m the leader").replace("copied", "okay");
   };
   // A lost proposal leaves its trace in the booth that it was meant for.
   const shown = messages

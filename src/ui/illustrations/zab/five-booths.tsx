@@ -93,7 +93,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const result = ending && OUTCOMES[ending.outcome];
   const isSolved = ending?.outcome === "found";
   const owners = result?.owners ?? [["c1"], []];
-  const verdict = result?.text ?? `B waits for ${counted.length} of\nthe 5 histories.`;
+  const verdict = result?.text ?? `B uses ${counted.length} of 5 histories,\ncounting its own.`;
   const action = ending ? "Try again" : "Take over";
   const toggle = (id: string) => {
     setCounted(counted.includes(id) ? counted.filter((one) => one !== id) : [...counted, id]);

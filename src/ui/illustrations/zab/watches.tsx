@@ -23,7 +23,7 @@ import { createDial } from "../kit/use-dial.ts";
 import { lineUp, outcomeOf, release } from "./parts/line.ts";
 
 const NAMES = ["Alice", "Bob", "Carol", "Dave"];
-const SHIRTS = [undefined, "purple", "orange", "blue"] as const;
+const SHIRTS = [undefined, "indigo", "orange", "blue"] as const;
 const LOOKS = {
   left: { mood: "happy", text: "done", hue: "gray" },
   holding: { mood: "happy", text: "My turn!", hue: "good" },
@@ -124,7 +124,7 @@ function Picture({ width, height }: PictureProps<null>) {
             key={fan}
             setting={`watch ${fan}`}
             isBare
-            at={(znode) => along(headOf(fan), tipOf(fan, znode), 0.8)}
+            at={(znode) => along(headOf(fan), tipOf(fan, znode), 0.55)}
             dial={createDial(
               `${NAMES[fan]}’s watch`,
               [...NAMES.keys()],

@@ -57,8 +57,8 @@ export function Majorities({ booths, xOf, top, ground, width }: MajoritiesProps)
   const stored = placesOf(({ last }) => last > 0);
   const joined = placesOf(({ promised }) => promised === epoch);
   const rows = [
-    { text: "stored the sale", hue: "orange", places: stored },
-    { text: `in epoch ${epoch}`, hue: "purple", places: joined },
+    { text: "stored the sale", otherwise: "missed it", hue: "orange", places: stored },
+    { text: `in epoch ${epoch}`, otherwise: "no reply", hue: "purple", places: joined },
   ] as const;
   return (
     <>
@@ -80,23 +80,19 @@ export function Majorities({ booths, xOf, top, ground, width }: MajoritiesProps)
             )}
           </g>
         ))}
-      {rows.map(({ text, hue, places }, i) => {
+      {rows.map(({ text, otherwise, hue, places }, i) => {
         const y = ground + 4 + (i + 0.5) * row;
         return (
           <g key={text}>
-            {places.length > 1 && (
-              <path
-                d={`M${places[0]} ${y} H${places.at(-1)}`}
-                strokeWidth={5}
-                style={{ stroke: color(hue) }}
-              />
-            )}
-            {places.map((x) => (
+            {booths.map(({ id }, j) => (
               <Chip
-                key={x}
-                {...{ x, y, text, hue }}
+                key={id}
+                x={xOf(j)}
+                y={y}
+                {...(places.includes(xOf(j))
+                  ? { text, hue, look: "solid" }
+                  : { text: otherwise, hue: "gray", look: "open" })}
                 width={width - 4}
-                look="solid"
                 size={isWide ? 17 : 13}
               />
             ))}
