@@ -140,3 +140,12 @@ test("moving a snapshot's cut changes only the picture, with the mouse or the ke
   expect((await lab.state()).hash).toBe(hash);
   expect(lab.consoleErrors).toEqual([]);
 });
+
+test("a click on a handle's track moves the handle there", async ({ page }) => {
+  await page.goto("./#/microservices?scene=final");
+  const handle = page.locator('[data-setting="set bulkhead-size"]');
+  await expect(handle).toHaveAttribute("aria-valuetext", "No limit");
+  const { x, y, height } = (await handle.locator("polyline").boundingBox())!;
+  await page.mouse.click(x + 2, y + height / 2 + 5);
+  await expect(handle).toHaveAttribute("aria-valuetext", "1");
+});

@@ -1,5 +1,13 @@
 /** The draggable part of a handle. It isn't in the kit's index, because a first visit doesn't need it. */
-import { useState, type KeyboardEvent, type PointerEvent } from "react";
+import {
+  useEffect,
+  useEffectEvent,
+  useRef,
+  useState,
+  type KeyboardEvent,
+  type PointerEvent,
+} from "react";
+import { distanceToSegment } from "../../canvas/geometry.ts";
 import type { Point } from "./Arrow.tsx";
 import type { ThumbProps } from "./drawing.ts";
 import { followDrag } from "./follow-drag.ts";
@@ -19,6 +27,8 @@ const KEYS: Readonly<Record<string, number>> = {
 };
 /** The handle's radius, and the radius within which a press grabs it. */
 const RADIUS = { drawn: 12, grabbed: 24 };
+/** A click that is closer than this to the track moves the handle there. */
+const TRACK_REACH = 12;
 /** A handle that is closer than this to the top of the picture shows its value underneath. */
 const LABEL_ROOM = 52;
 
@@ -59,6 +69,36 @@ export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
   const commit = (chosen: number): void =>
     void dial.set(chosen).then(() => setDraft((latest) => (latest === chosen ? null : latest)));
 
+  const track = useRef<SVGPolylineElement>(null);
+  // The track lets clicks pass through to the picture, so that it never takes one from a control that it crosses.
+  const onPictureClick = useEffectEvent((event: MouseEvent): void => {
+    if (!track.current || event.target !== event.currentTarget || event.defaultPrevented) return;
+    const click = new DOMPoint(event.clientX, event.clientY).matrixTransform(
+      track.current.getScreenCTM()!.inverse(),
+    );
+    const corners = points.map((point) => ({ x: point[0], y: point[1] }));
+    const isOnTrack = corners
+      .slice(1)
+      .some((to, i) => distanceToSegment(click, corners[i]!, to) <= TRACK_REACH);
+    if (!isOnTrack) return;
+    // If two handles share a track, only the first one moves.
+    event.preventDefault();
+    choose(stops[nearest(corners, (to) => Math.hypot(to.x - click.x, to.y - click.y))]!);
+  });
+  useEffect(() => {
+    const stop = new AbortController();
+    const picture = track.current?.ownerSVGElement;
+    picture?.addEventListener("click", (event) => onPictureClick(event), { signal: stop.signal });
+    return () => stop.abort();
+  }, [isBare]);
+
+  function choose(chosen: number): void {
+    if (chosen === value) return;
+    setTouched(true);
+    setDraft(chosen);
+    commit(chosen);
+  }
+
   function onPointerDown(event: PointerEvent<SVGGElement>): void {
     if (event.button !== 0) return;
     event.stopPropagation();
@@ -95,11 +135,7 @@ export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
     if (by === undefined || event.ctrlKey || event.metaKey || event.altKey) return;
     event.preventDefault();
     const step = isReversed(event.key, points) ? -by : by;
-    const chosen = stops[Math.max(0, Math.min(stops.length - 1, index + step))]!;
-    if (chosen === value) return;
-    setTouched(true);
-    setDraft(chosen);
-    commit(chosen);
+    choose(stops[Math.max(0, Math.min(stops.length - 1, index + step))]!);
   }
 
   return (
@@ -119,7 +155,7 @@ export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
       // The handle can be inside a clickable area.
       onClick={(event) => event.stopPropagation()}
     >
-      {!isBare && <polyline points={points.join(" ")} className={styles.track} />}
+      {!isBare && <polyline ref={track} points={points.join(" ")} className={styles.track} />}
       <g transform={`translate(${x} ${y})`}>
         <circle r={RADIUS.grabbed} className={styles.reach} />
         {!isTouched && <circle r={RADIUS.drawn} className={styles.ripple} />}
