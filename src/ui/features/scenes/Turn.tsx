@@ -14,7 +14,15 @@ export interface TurnProps {
 
 /** Shows a part of the scene's exercise or role-play. Until that has started, the card is a preview. */
 export function Turn({ part }: TurnProps) {
-  const { lesson, scene, part: step, exercise, role, toy } = useStore(useLessonPlayer().state);
+  const {
+    lesson,
+    scene,
+    part: step,
+    exercise,
+    role,
+    toy,
+    settled,
+  } = useStore(useLessonPlayer().state);
   const { turn, rolePlay, parts } = lesson?.scenes[scene] ?? {};
   if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
@@ -23,7 +31,12 @@ export function Turn({ part }: TurnProps) {
   // A toy or a puzzle is already a task, and a second one beside it would compete.
   if (toy || (here?.type === "beat" && here.isPuzzle)) return null;
   return (
-    <section className={styles.offer} aria-label="Your turn">
+    <section
+      className={styles.offer}
+      aria-label="Your turn"
+      // The task could give away how the step ends. It keeps its place so that the legend holds still.
+      style={{ visibility: settled ? undefined : "hidden" }}
+    >
       <h3 className={styles.where}>Up next: your turn</h3>
       <Text html={(turn ?? rolePlay)?.task ?? ""} />
     </section>
