@@ -176,6 +176,11 @@ const client: NodeRenderer = {
     if (f === "write") return `Saving ${formatValue(value)}…`;
     return f === "read" ? `Where’s ${customerOf(key ?? "")}?` : "Deleting…";
   }),
+  request({ f, key = "", value }) {
+    const name = customerOf(key);
+    if (f === "write") return `move ${name} to ${formatValue(value)}`;
+    return f === "read" ? `look up ${name}` : f === "delete" ? `delete ${name}` : undefined;
+  },
   answer({ operation, outcome, value }) {
     if (outcome !== "ok") return {};
     const name = customerOf(operation.key ?? "");
