@@ -48,7 +48,6 @@ test("one request takes 32 messages", () => {
 
 test("two quorums share an honest replica only if there are at least 3f + 1", () => {
   expect(figure("overlap", "3-two-orders", 0.5)).toMatchObject({ facts: { shared: ["r2"] } });
-  expect(figure("too-few", "3-two-orders", 0.5)).toMatchObject({ facts: { shared: [] } });
   expect(figure("overlap", "3-toy", 0.5)).toMatchObject({ facts: { shared: [] } });
 });
 
@@ -90,4 +89,28 @@ test("only a correct replica’s offer has the signed digest", () => {
     true,
     false,
   ]);
+});
+
+test("the forged certificate’s signatures are for another sequence number", () => {
+  expect(figure("inbox", "6-you-are-b", 3.05)).toMatchObject({
+    facts: {
+      arrived: [
+        { from: "r0", request: "Bern", signedAs: 2 },
+        { from: "r2", request: "Lima", signedAs: 1 },
+      ],
+      flying: [{ from: "r3", request: "Lima", signedAs: 1 }],
+    },
+  });
+});
+
+test("on a slow network, the timeout comes during the third phase", () => {
+  expect(figure("waits", "8-slow-network", 2.85)).toMatchObject({
+    facts: { heard: 1_800_000, prepared: 2_200_000, ended: 2_400_000, isLate: true },
+  });
+});
+
+test("the stopwatch runs from the request to its result", () => {
+  expect(figure("timed-banks", "8-toy", 3)).toMatchObject({
+    facts: { wait: { asked: 1_000_000, answered: 2_000_000 } },
+  });
 });

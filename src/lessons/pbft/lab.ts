@@ -11,7 +11,7 @@ export const lab: LabGuide = {
   picture: "banks-lab",
   mainSetting: { rule: "matching-replies" },
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
-  start: ["fire c1 thinkTime"],
+  start: ["client c1 write x Oslo"],
   requests: cityRequests,
   window: 5 * SECOND,
   phoneHeight: 630,

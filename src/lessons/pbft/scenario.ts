@@ -16,7 +16,8 @@ import { client, KEY } from "../../protocols/pbft/client.ts";
 import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.ts";
 import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
 import { desk } from "../../protocols/pbft/desk.ts";
-import { waits } from "../../protocols/pbft/costs.ts";
+import { inbox } from "../../protocols/pbft/inbox.ts";
+import { timedBanks, waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { health } from "../../protocols/pbft/health.ts";
 import { phases } from "../../protocols/pbft/figures.ts";
@@ -26,7 +27,7 @@ import {
   oneCertificate,
   validity,
 } from "../../protocols/pbft/invariants.ts";
-import { handover, overlap, tooFew } from "../../protocols/pbft/overlap.ts";
+import { handover, overlap, signatures } from "../../protocols/pbft/overlap.ts";
 import { progress } from "../../protocols/pbft/progress.ts";
 import { replica } from "../../protocols/pbft/replica.ts";
 import { faultsOf, REPLICA } from "../../protocols/pbft/state.ts";
@@ -103,13 +104,15 @@ export const scenario = lesson({
     health,
     ...towns,
     desk,
+    inbox,
+    timedBanks,
     transfer,
     labBanks,
     replies,
     forgery,
     checkpoint,
     overlap,
-    tooFew,
+    signatures,
     handover,
     envelopes,
     pattern,

@@ -6,6 +6,7 @@ import {
   ruleOn,
   type ClientContext,
   type Illustration,
+  type Micros,
   type NodeId,
   type World,
 } from "#sdk";
@@ -57,6 +58,8 @@ export interface Banks {
   readonly phase?: "pre-prepare" | "view-change";
   /** Whether the learner writes the primary's pre-prepares. */
   readonly isForging?: boolean;
+  /** If it's set, the picture times the first request. */
+  readonly wait?: { readonly asked: Micros; readonly answered?: Micros };
 }
 
 export interface Roads extends Pick<Banks, "banks"> {

@@ -1,6 +1,6 @@
-/** Collects the facts for the picture of the time for which a primary can delay a request. */
+/** Collects the facts for the pictures of the time for which a primary can delay a request. */
 import { defineChecks, type Illustration, type Micros } from "#sdk";
-import { banksIn, type Bank } from "./banks.ts";
+import { banksIn, type Bank, type Banks } from "./banks.ts";
 import { stallOf, TIMEOUT } from "./replica.ts";
 import type { logEvents } from "./text.ts";
 
@@ -10,6 +10,9 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 interface Wait {
   readonly arrived?: Micros;
   readonly proposed?: Micros;
+  /** When the first pre-prepare arrived, and when the first replica had a certificate. */
+  readonly heard?: Micros;
+  readonly prepared?: Micros;
   readonly ended?: Micros;
   readonly isLate?: boolean;
 }
@@ -26,9 +29,14 @@ export const waits = defineMetric<Wait>({
   current: true,
   start: () => ({}),
   on: {
-    deliver: (wait, { time }) => (wait.arrived === undefined ? { arrived: time } : wait),
+    deliver: (wait, { time, data }) => ({
+      arrived: time,
+      ...(data.message.type === "PrePrepare" && { heard: time }),
+      ...wait,
+    }),
     log: {
       assigned: (wait, _, { time }) => ({ proposed: time, ...wait }),
+      prepared: (wait, _, { time }) => ({ prepared: time, ...wait }),
       executed: (wait, _, { time }) => ({ ended: time, isLate: false, ...wait }),
       timeout: (wait, _, { time }) => ({ ended: time, isLate: true, ...wait }),
     },
@@ -47,4 +55,21 @@ export const waits = defineMetric<Wait>({
       timeout: TIMEOUT,
     },
   }),
+});
+
+/** Shows the banks with a stopwatch for the first request, whose wait is the final challenge's score. */
+export const timedBanks = defineMetric<Pick<Banks, "wait">>({
+  id: "timed-banks",
+  current: true,
+  start: () => ({}),
+  on: {
+    call: (state, { time }) => ({ wait: { asked: time }, ...state }),
+    return: ({ wait }, { time }) => ({ wait: { answered: time, ...wait! } }),
+  },
+  step: (state) => ({ ...state }),
+  read: () => [],
+  figure(state, world): Illustration<Banks> {
+    const picture = banksIn(world, false);
+    return { ...picture, facts: { ...picture.facts, ...state } };
+  },
 });

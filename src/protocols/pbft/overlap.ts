@@ -1,5 +1,5 @@
 /** Collects the facts for pictures of two quorums that overlap as little as they can, which is the reason for 3f + 1. */
-import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
+import { figureMetric, fixedPicture, type Illustration, type NodeId, type World } from "#sdk";
 import { replicas } from "./selectors.ts";
 
 export interface Overlap {
@@ -12,18 +12,17 @@ export interface Overlap {
   readonly shared: readonly NodeId[];
 }
 
-/** Returns two quorums of n − f replicas, after leaving out `fewer` correct ones. */
-function quorums(world: World, topic: Overlap["topic"], fewer = 0): Illustration<Overlap> {
+/** Returns two quorums of n − f replicas. */
+function quorums(world: World, topic: Overlap["topic"]): Illustration<Overlap> {
   const ids = replicas.names(world);
   const liars = ids.filter((id) => world.node(id).traitor !== null);
-  const correct = ids.filter((id) => !liars.includes(id));
-  const honest = correct.slice(0, correct.length - fewer);
+  const honest = ids.filter((id) => !liars.includes(id));
   const f = liars.length;
   const street = [...honest.slice(0, f), ...liars, ...honest.slice(f)];
   return {
     type: "illustration",
     name: "pbft/overlap",
-    title: `${fewer > 0 ? "What if a quorum were" : "A quorum is"} ${honest.length} of ${honest.length + liars.length} banks${fewer > 0 ? "?" : ""}`,
+    title: `A quorum is ${honest.length} of ${ids.length} banks`,
     facts: {
       topic,
       liars,
@@ -36,8 +35,11 @@ function quorums(world: World, topic: Overlap["topic"], fewer = 0): Illustration
 /** Shows whether the run's faulty replicas could get quorums for two different requests. */
 export const overlap = figureMetric("overlap", (world) => quorums(world, "contest"));
 
-/** Shows the same contest with one correct replica fewer. */
-export const tooFew = figureMetric("too-few", (world) => quorums(world, "contest", 1));
+/** A puzzle in which the learner holds the same contest. */
+export const signatures = fixedPicture("signatures", {
+  name: "pbft/signatures",
+  title: "Can two cities both be #1?",
+});
 
 /** Shows that every view change hears from a correct replica that sent a commit. */
 export const handover = figureMetric("handover", (world) => quorums(world, "handover"));

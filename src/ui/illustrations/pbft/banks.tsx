@@ -28,6 +28,7 @@ import { featured, hueOfLetter, inBackground, kindOf, seenBy } from "./parts/let
 import { Phases } from "./parts/Phases.tsx";
 import { Proposals } from "./parts/Proposals.tsx";
 import { StallBar } from "./parts/StallBar.tsx";
+import { Stopwatch } from "./parts/Stopwatch.tsx";
 import { Wire } from "./parts/Wire.tsx";
 
 /** `bank` and `door` are distances from the sides. `roofs` and `doors` are heights. A client's letters end at its `porch`. */
@@ -56,6 +57,9 @@ const FEW = 4;
 /** The links across the square bend this far. */
 const DIAGONAL = 26;
 
+/** Each bank's reply takes this many seconds to reach Alice in final-challenge.md. */
+const REPLY_TIMES = [0.1, 0.2, 0.4, 0.6];
+
 /** Each kind of letter stops this far along its arrow. Votes converge on one bank, so their labels need to stop sooner. */
 const STOPS: Record<string, number> = {
   "pre-prepare": 0.75,
@@ -69,7 +73,7 @@ const STOPS: Record<string, number> = {
 
 function Picture(picture: PictureProps<Banks>) {
   const { facts, width, height, time } = picture;
-  const { banks, clients, isSplit, isLab, detail, between, isForging } = facts;
+  const { banks, clients, isSplit, isLab, detail, between, isForging, wait } = facts;
   const {
     actionOn,
     dialFor,
@@ -223,10 +227,15 @@ function Picture(picture: PictureProps<Banks>) {
           <Seabed />
         </At>
       )}
-      {heir && detail === "views" && isWide && !isLab && clients.length < 2 && (
+      {heir && detail === "views" && isWide && !isLab && !wait && clients.length < 2 && (
         <At x={width / 2} y={height - 30}>
           <Crown y={-42} size={60} />
           <Text text={`Long live ${heir.id}!`} size={24} />
+        </At>
+      )}
+      {wait && !stall && (
+        <At x={width / 2} y={height - (isWide ? 58 : 20)}>
+          <Stopwatch {...{ wait, time, isWide }} />
         </At>
       )}
       {stall && (
@@ -243,6 +252,13 @@ function Picture(picture: PictureProps<Banks>) {
               isBrief={you === null && !isLab && !isForChild && banks.some(({ view }) => view > 0)}
               isShut={viewer !== null && viewer !== bank.id}
             />
+            {stall && (
+              <Text
+                y={isWide ? 20 : 22}
+                text={isWide ? `Replies take ${REPLY_TIMES[i]} s` : `Reply: ${REPLY_TIMES[i]} s`}
+                size={isWide ? 16 : 13}
+              />
+            )}
           </At>
         );
       })}
@@ -377,14 +393,18 @@ function Picture(picture: PictureProps<Banks>) {
                 size={13}
               />
             ))}
-          {headline && !stall && !isForChild && !["other", "missed"].includes(kindOf(headline)) && (
-            <Chip
-              x={width / 2}
-              y={layout === LONG ? height - 17 : layout.doors[0]! + 22}
-              text={kindOf(headline)}
-              size={13}
-            />
-          )}
+          {headline &&
+            !stall &&
+            !wait &&
+            !isForChild &&
+            !["other", "missed"].includes(kindOf(headline)) && (
+              <Chip
+                x={width / 2}
+                y={layout === LONG ? height - 17 : layout.doors[0]! + 22}
+                text={kindOf(headline)}
+                size={13}
+              />
+            )}
         </g>
       )}
     </g>

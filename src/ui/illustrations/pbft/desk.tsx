@@ -11,7 +11,6 @@ import {
   Head,
   hueOf,
   SCENERY,
-  SURFACE,
   Text,
   useEnvironment,
   type Drawing,
@@ -19,6 +18,7 @@ import {
 } from "../kit/index.ts";
 import { Building, Ticket } from "./parts/Building.tsx";
 import { kindOf } from "./parts/letters.ts";
+import { OpenLetter } from "./parts/OpenLetter.tsx";
 
 function verdictOf({ changes, needs, outcome }: Desk): string {
   if (!outcome) return `${changes.length} of ${needs} so far`;
@@ -60,34 +60,19 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
           <g key={i}>
             <At x={x} y={row} scale={scale}>
               {change ? (
-                <>
-                  <g strokeWidth={1.3} style={{ stroke: EDGE, fill: SCENERY.sand }}>
-                    <path d="M-54 -8 L0 -62 L54 -8 V58 H-54 Z" />
-                  </g>
-                  <At y={-14}>
-                    {change.certificate ? (
-                      <>
-                        <Ticket width={96} height={46} />
-                        <Text y={-9} text={`#1 ${change.certificate.request}`} size={16} />
-                        {!isForChild && (
-                          <Text y={11} text={`from view ${change.certificate.view}`} size={13} />
-                        )}
-                      </>
-                    ) : (
-                      <Text y={4} text="empty" />
-                    )}
-                  </At>
-                  <path
-                    d="M-54 -8 L-40 14 H40 L54 -8 V58 H-54 Z"
-                    strokeWidth={1.3}
-                    style={{ stroke: EDGE, fill: SURFACE }}
-                  />
-                  <Text
-                    y={36}
-                    text={`${isForChild ? "" : "view-change\n"}from ${change.from}`}
-                    size={13}
-                  />
-                </>
+                <OpenLetter label={`${isForChild ? "" : "view-change\n"}from ${change.from}`}>
+                  {change.certificate ? (
+                    <>
+                      <Ticket width={96} height={46} />
+                      <Text y={-9} text={`#1 ${change.certificate.request}`} size={16} />
+                      {!isForChild && (
+                        <Text y={11} text={`from view ${change.certificate.view}`} size={13} />
+                      )}
+                    </>
+                  ) : (
+                    <Text y={4} text="empty" />
+                  )}
+                </OpenLetter>
               ) : (
                 <rect
                   x={-54}

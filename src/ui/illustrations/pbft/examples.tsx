@@ -19,13 +19,13 @@ import { Building } from "./parts/Building.tsx";
 
 const DESCRIPTIONS = {
   headcount:
-    "If f honest banks are slow and f banks lie, it takes f + 1 more to outvote the liars.",
+    "If f honest banks are slow and f banks lie, a quorum needs f + 1 more honest banks, so that a second quorum can’t form.",
   mac: "Every bank can check A’s signature. Only B, which shares a key with A, can check its MAC.",
 };
 const GROUPS = [
   { x: -132, places: [0], count: "f", role: "honest,\nbut slow", hue: "gray" },
   { x: -32, places: [0], count: "f", role: "lying", hue: "bad" },
-  { x: 96, places: [-36, 36], count: "f + 1", role: "honest, to\noutvote the liars", hue: "good" },
+  { x: 96, places: [-36, 36], count: "f + 1", role: "honest, and\nwon’t sign twice", hue: "good" },
 ] as const;
 
 function Headcount() {

@@ -55,7 +55,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
   const room = (width - (hasLots ? 28 : 20)) / lots;
   const size = Math.min(0.72 * room, 0.26 * height);
   const front = hasSignatures ? 0.17 * height : 0.55 * size;
-  const road = 0.38 * height + 0.55 * size + 54;
+  const road = 0.38 * height + 0.55 * size + 24;
   const font = width > 500 ? 20 : 14;
   return (
     <g>
@@ -95,7 +95,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             columns={hasSignatures ? 2 : 5}
             hasHorns={liars.includes(id)}
           />
-          <Text y={front + 26} text={labelOf(id, facts)} size={font} />
+          {!hasLots && <Text y={front + 26} text={labelOf(id, facts)} size={font} />}
           {hasSignatures && i < n - f && (
             <Chip y={0.27 * front} text="Oslo" hue={hueOf("Oslo")} look="solid" size={font - 1} />
           )}
@@ -147,7 +147,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             style={{ fill: SCENERY.sand, stroke: color("gray") }}
           />
           <Text x={26} y={road} anchor="start" text={`${street.length} banks`} />
-          <Handle setting="set replicas" at={(count) => [10 + room * count, road]} />
+          <Handle setting="set replicas" at={(count) => [10 + room * count, road]} isBare />
         </>
       )}
       <Text

@@ -29,7 +29,14 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
   const gate = ground - 36 * scale;
   const sidewalk = ground + (isWide ? -18 : 8);
   const xOf = (i: number) => (width * (i + 0.5)) / banks.length;
-  const cityX = (name: string) => width * (cities[0] === name ? 0.32 : isWide ? 0.79 : 0.68);
+  // If every bank executed the same two requests, the roads lead through the first city to the second.
+  const isTour = banks.every(
+    ({ gold, request, executedInstead }) =>
+      gold === cities[0] && request === cities[1] && executedInstead === null,
+  );
+  const shares = isTour ? [0.3, 0.875] : [0.32, isWide ? 0.79 : 0.68];
+  const cityX = (name: string) => width * shares[cities[0] === name ? 0 : 1]!;
+  const [legEnd, legStart] = [cityX(cities[0]) + 22 * scale, cityX(cities[1]) - 22 * scale];
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
   const isSplit = !isForChild && cities.every((name) => banks.some(({ gold }) => gold === name));
   const indexOf = (id: string): number => banks.findIndex((bank) => bank.id === id);
@@ -58,7 +65,9 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
       ))}
       {banks.map(({ id, gold }, i) => {
         if (gold === null || !cities.includes(gold)) return null;
-        const road = `M${xOf(i)} ${door} V${gate - 22 * scale} Q${xOf(i)} ${gate + 8} ${cityX(gold)} ${ground - 16 * scale}`;
+        const road = isTour
+          ? `M${xOf(i)} ${door} q0 ${12 * scale} ${12 * scale * Math.sign(3 - i)} ${12 * scale} H${cityX(cities[1])} V${ground - 7 * scale} H${cityX(gold)}`
+          : `M${xOf(i)} ${door} V${gate - 22 * scale} Q${xOf(i)} ${gate + 8} ${cityX(gold)} ${ground - 16 * scale}`;
         return (
           <g key={id} fill="none">
             <path d={road} strokeWidth={9 * scale} style={{ stroke: SCENERY.metal }} />
@@ -69,7 +78,13 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
       {cities.map((name) => (
         <At key={name} x={cityX(name)} y={ground}>
           <City name={name} scale={scale} />
-          <Chip y={font} text={name} hue={hueOf(name)} look="solid" size={font + 2} />
+          <Chip
+            y={font}
+            text={isTour ? `${name === cities[1] ? "First" : "Then"} ${name}` : name}
+            hue={hueOf(name)}
+            look="solid"
+            size={font + 2}
+          />
         </At>
       ))}
       {banks.map(({ id, gold, isLiar, isPrimary, request, executedInstead }, i) => {
@@ -99,11 +114,19 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
                 />
               ))}
             </At>
-            <At x={xOf(i)} y={hasLeft ? gate - 10 * scale : door + 17 * scale} scale={scale / 2.1}>
+            <At
+              x={isTour ? legEnd + ((legStart - legEnd) * (i + 0.5)) / banks.length : xOf(i)}
+              y={isTour ? ground - 5 * scale : hasLeft ? gate - 10 * scale : door + 17 * scale}
+              scale={isTour ? (legStart - legEnd) / 270 : scale / 2.1}
+            >
               {isForChild ? (
                 <Head id={id} y={-16} size={36} />
               ) : (
-                <g transform={hasLeft && cityX(gold) < xOf(i) ? "scale(-1 1)" : undefined}>
+                <g
+                  transform={
+                    isTour || (hasLeft && cityX(gold) < xOf(i)) ? "scale(-1 1)" : undefined
+                  }
+                >
                   <Truck hue={gold === null ? "gray" : hueOf(gold)} />
                 </g>
               )}

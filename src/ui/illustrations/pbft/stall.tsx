@@ -10,7 +10,10 @@ import {
   Head,
   hueOf,
   Panel,
+  Person,
   SCENERY,
+  shade,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -23,6 +26,7 @@ const MS = 1000;
 /** The time that the timeline covers, unless the stall is longer. */
 const SPAN = 1250 * MS;
 const LEFT = 28;
+const PHASES = ["pre-prepare", "prepare", "commit"];
 
 function verdictOf({ isLate, banks }: Stall): string {
   if (isLate === undefined) return "The clock is ticking…";
@@ -30,15 +34,20 @@ function verdictOf({ isLate, banks }: Stall): string {
 }
 
 function Picture({ facts, width, height, time }: PictureProps<Stall>) {
-  const { banks, stall, timeout, arrived, proposed, ended, isLate } = facts;
-  const { isForChild } = useEnvironment();
+  const { banks, stall, timeout, arrived, proposed, heard, prepared, ended, isLate } = facts;
+  const { isForChild, measure } = useEnvironment();
   const isWide = width > 500;
-  const [size, font, bar] = isWide ? [112, 17, 30] : [66, 13, 22];
+  const [size, font, bar] = isWide ? [108, 17, 32] : [58, 13, 22];
   const top = 0.42 * height;
   const rows = [0.62 * height, 0.79 * height] as const;
   const xOf = (at: number) => LEFT + ((width - 2 * LEFT) * at) / Math.max(SPAN, stall);
   const waited = arrived === undefined ? 0 : Math.max(0, (ended ?? time) - arrived);
   const hasBegun = proposed !== undefined && waited > stall;
+  // Each phase runs from its own start to the next one's, and none runs past the end of the wait.
+  const edges = [proposed, heard, prepared, undefined].map((at) =>
+    at === undefined ? waited : Math.min(waited, at - arrived!),
+  );
+  const isServed = banks.filter(({ gold }) => gold !== null).length > 1;
   const hue = isLate === undefined ? "gray" : isLate ? "bad" : "good";
   const box = (from: number, to: number, y: number) => ({
     x: xOf(from),
@@ -56,7 +65,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
       {banks.map(({ id, isPrimary, isLiar, gold }, i) => (
-        <At key={id} x={(width * (i + 0.5)) / banks.length} y={0.19 * height}>
+        <At key={id} x={(width * (i + 1.5)) / (banks.length + 1)} y={0.19 * height}>
           <Building
             width={size}
             height={0.55 * size}
@@ -82,17 +91,42 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
           )}
         </At>
       ))}
+      <At x={width / 10} y={0.19 * height + 0.2 * size}>
+        <Person
+          id="c1"
+          size={0.8 * size}
+          mood={isLate || waited >= 0.9 * timeout ? "worried" : isServed ? "happy" : "neutral"}
+        />
+        <Text y={-0.55 * size} text="c1" size={font} />
+      </At>
       <Panel x={8} y={top} width={width - 16} height={height - top - 8} />
       <rect {...box(0, stall, rows[0])} style={{ fill: tint("orange"), stroke: color("orange") }} />
       <rect {...box(0, Math.min(stall, waited), rows[0])} style={{ fill: color("orange") }} />
       {hasBegun && (
         <>
-          <rect {...box(stall, waited, rows[0])} style={{ fill: color("blue") }} />
+          {PHASES.map((name, i) => {
+            const area = box(edges[i]!, edges[i + 1]!, rows[0]);
+            const text = measure(name, font) + 2 < area.width ? name : String(i + 1);
+            return (
+              <g key={name}>
+                <rect {...area} strokeWidth={2} style={{ fill: shade("blue"), stroke: SURFACE }} />
+                {!isForChild && area.width > 40 && (
+                  <Text
+                    x={area.x + area.width / 2}
+                    y={rows[0]}
+                    text={text}
+                    fill={SURFACE}
+                    size={font}
+                  />
+                )}
+              </g>
+            );
+          })}
           <Text
-            x={Math.min(xOf(stall), xOf(timeout) - (isLate ? 112 : 66))}
+            x={isLate ? xOf(timeout) - 6 : Math.min(xOf(stall), xOf(timeout) - 66)}
             y={rows[0] + bar / 2 + 11}
-            anchor="start"
-            text={isForChild ? "checking" : isLate ? "phases cut short" : "3 phases"}
+            anchor={isLate ? "end" : "start"}
+            text={isForChild ? "checking" : isLate ? "not done in time" : "3 phases"}
             hue="blue"
             size={13}
           />
@@ -127,7 +161,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
       {arrived !== undefined && (
         <Chip x={width / 2} y={0.925 * height} text={verdictOf(facts)} hue={hue} size={font} />
       )}
-      <Handle setting="set stall" at={(ms) => [xOf(ms * MS), rows[0]]} />
+      <Handle setting="set stall" at={(ms) => [xOf(ms * MS), rows[0]]} isBare />
     </g>
   );
 }

@@ -74,6 +74,9 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
     (one) =>
       one.to === bank.id && one.label.includes("#1") && one.fate !== "lost" && one.progress > 0.15,
   );
+  // The row of commits appears once that phase is visible.
+  const hasCommits =
+    bank.commits.voters.length > 1 || letters.some((one) => kindOf(one) === "commit");
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
@@ -135,7 +138,7 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
             hue={hue}
           />
         </At>
-        {bank.hasCertificate && (
+        {bank.hasCertificate && hasCommits && (
           <At y={98}>
             <Seals label="commit" voters={bank.commits.voters} hue={hue} />
           </At>

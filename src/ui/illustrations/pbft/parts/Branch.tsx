@@ -163,10 +163,10 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
             !isChanging && (
               <Explained as="View: which primary’s turn it is">
                 <Chip
-                  x={-width / 2}
-                  y={!isWide ? -19 : -12}
+                  x={isWide ? -width / 2 : -width / 2 - 2}
+                  y={isWide ? -12 : -11}
                   anchor="start"
-                  text={`view${isWide ? " " : "\n"}${bank.view}`}
+                  text={`view ${bank.view}`}
                   hue={hueOf(bank.view)}
                   size={13}
                 />
@@ -253,7 +253,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
               <City name={gold} />
             </At>
           )}
-          {!isForChild && (
+          {!isForChild && (isWide || !isChanging) && (
             <At x={(gold === null ? -0.33 : -0.24) * width} y={height + road + 2} scale={road / 42}>
               <Truck hue={gold === null ? "gray" : hueOf(gold)} />
             </At>

@@ -1,28 +1,15 @@
 /** This file draws the primary's stall, which the learner drags in the final challenge. */
-import { Chip, color, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
+import { color, Handle, Text, tint } from "../../kit/index.ts";
 
 /** The backups time out after this many ms. It matches `TIMEOUT` in the protocol's replica.ts. */
 const TIMEOUT = 1000;
 
-/** These are the options of the other two questions in final-challenge.md. */
-const IGNORED = ["no one", "B", "C", "D", "B and C"];
-const REPLIES = ["the truth", "“Atlantis”"];
-
 /** Draws the stall, in ms, as a part of the timeout. The origin is the bar's left end. */
 export function StallBar({ stall, width }: Record<"stall" | "width", number>) {
-  const [, ignored = 0, reply = 0] = useEnvironment().plan ?? [];
   const isWide = width > 200;
   const xOf = (ms: number) => (width * ms) / TIMEOUT;
   return (
     <>
-      {isWide && (
-        <Chip
-          x={width / 2}
-          y={-68}
-          text={`Ignore: ${IGNORED[ignored]}\nTell Alice: ${REPLIES[reply]}`}
-          size={15}
-        />
-      )}
       <Text
         y={isWide ? -27 : -22}
         anchor="start"
