@@ -263,7 +263,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Delete Ann’s event from Mon",
     "Delete Bob’s event from Tue",
     "Delete Cam’s event from Wed",
-    "Let me choose",
+    "Try your own way",
     "Delete Ann’s event from Mon",
     "Delete Cam’s event from Wed",
     "Delete Ann’s event from Thu",

@@ -73,7 +73,7 @@ export const whatIfs = [
   figureMetric("cleanup", (): Illustration<null> => ({
     type: "illustration",
     name: "publish-subscribe/cleanup",
-    title: "Which events does the log keep?",
+    title: "Can a log of three events get every package home?",
     facts: null,
   })),
 ];

@@ -1,65 +1,167 @@
-/** A what-if: two ways to shorten the same log. */
+/** A puzzle: the learner trims a log of addresses, first by age and then by choice, and a courier reads what's left. */
+import { useState } from "react";
+import { Button, Pressable } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
   Bubble,
+  Chip,
+  color,
+  EDGE,
   Emblem,
   ExampleTag,
+  hueOf,
   Panel,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Letters } from "./parts/Letters.tsx";
 import { CustomerHead } from "./parts/Subscribers.tsx";
+import { addressOf, CUSTOMERS, isDelivered, MOVES, ROOM } from "./parts/trimming.ts";
 
-const LOG = ["Ann", "Bob", "Ann", "Cam", "Cam", "Ann"];
-const BOB = LOG.indexOf("Bob");
-const DAYS = ["Mon", "Tue", "Wed", "Thu", "Fri", "Today"];
-const POLICIES = [
-  { title: "Retention: keep 3 days", keeps: (i: number) => i >= 3 },
-  {
-    title: "Compaction: keep each key’s latest",
-    keeps: (i: number) => LOG.lastIndexOf(LOG[i]!) === i,
-  },
-];
+/** The layout is for a phone's height, and it's scaled up from there. */
+const HEIGHT = 330;
 
-function Picture({ width, height }: PictureProps<null>) {
-  const scale = height / 330;
-  const span = width / scale;
-  const pitch = (span - 24) / LOG.length;
+function Letter({ index, width }: Record<"index" | "width", number>) {
+  const { name, city } = MOVES[index]!;
+  const half = width / 2;
   return (
     <>
-      {POLICIES.map(({ title, keeps }, row) => (
-        <At key={title} y={167 * scale * row} scale={scale}>
-          <rect width={span} height={163} rx={8} style={{ fill: SCENERY.sky }} />
-          <rect y={104} width={span} height={59} rx={8} style={{ fill: SCENERY.grass }} />
-          <Text x={12} y={16} anchor="start" text={title} size={15} weight={800} />
-          <Panel x={6} y={32} width={span - 12} height={80} />
-          {LOG.map((name, i) => (
-            <At key={i} x={12 + pitch * (i + 0.5)} y={80}>
-              <Text y={-37} text={DAYS[i]!} size={13} hue="gray" />
-              {keeps(i) ? (
-                <Letters names={[name]} pitch={pitch - 4} />
-              ) : (
-                <>
-                  <Emblem name="wastebasket" y={-8} size={32} />
-                  <Text y={19} text={name} hue="gray" isStruck />
-                </>
-              )}
-            </At>
-          ))}
-          <At x={12 + pitch * (BOB + 0.5)} y={139}>
-            <CustomerHead name="Bob" size={40} mood={keeps(BOB) ? "happy" : "sad"} />
-            <Bubble
-              x={28}
-              side="right"
-              text={keeps(BOB) ? "You remembered me!" : "What do you mean, “Bob who?”"}
-            />
-          </At>
-        </At>
-      ))}
+      <path
+        d={`M${-half} -30 H${half} V30 H${-half} Z M${half} -30 L0 -13 L${-half} -30`}
+        strokeWidth={1.6}
+        style={{ fill: tint(hueOf(name), 0.35), stroke: EDGE }}
+      />
+      <Text y={-1} text={name} size={16} weight={800} />
+      <Text y={17} text={city} size={14} weight={500} />
+    </>
+  );
+}
+
+interface DoorstepProps {
+  readonly name: string;
+  /** The events that the courier never saw, or null before it sets out. */
+  readonly deleted: readonly number[] | null;
+}
+
+function Doorstep({ name, deleted }: DoorstepProps) {
+  const isHappy = deleted !== null && isDelivered(name, deleted);
+  const address = deleted && addressOf(name, deleted);
+  const complaint = address === null ? `They asked,\n“${name} who?”` : `But I left\n${address}!`;
+  return (
+    <>
+      <Emblem name="house" x={24} y={-4} size={52} />
+      <CustomerHead
+        name={name}
+        x={-22}
+        size={44}
+        mood={deleted ? (isHappy ? "happy" : "sad") : "neutral"}
+      />
+      {isHappy && <Emblem name="package" x={22} y={14} size={34} />}
+      <Text y={38} text={name} />
+      {deleted && (
+        <Bubble
+          y={-28}
+          text={isHappy ? "It’s here!" : complaint}
+          hue={isHappy ? "good" : "bad"}
+          size={13}
+        />
+      )}
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [isByAge, setByAge] = useState(true);
+  const [deleted, setDeleted] = useState<readonly number[]>([]);
+  const scale = height / HEIGHT;
+  const span = width / scale;
+  const pitch = (span - 20) / MOVES.length;
+  const excess = MOVES.length - deleted.length - ROOM;
+  const isSolved = excess === 0 && CUSTOMERS.every((name) => isDelivered(name, deleted));
+  const title = isSolved
+    ? "★ That’s compaction!"
+    : isByAge
+      ? "Retention: the oldest go first"
+      : "Now you choose what goes";
+  const action = isSolved ? "Start over" : isByAge ? "Try your own way" : "Try again";
+  const canDelete = (i: number): boolean => excess > 0 && (!isByAge || i === deleted.length);
+  function restart(): void {
+    setByAge(isSolved);
+    setDeleted([]);
+  }
+  return (
+    <>
+      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <rect
+        y={0.68 * height}
+        width={width}
+        height={0.32 * height}
+        rx={10}
+        style={{ fill: SCENERY.grass }}
+      />
       <ExampleTag x={width - 4} y={16} anchor="end" size={13} />
+      <Cheer when={isSolved} />
+      <g transform={`scale(${scale})`}>
+        <Text
+          x={12}
+          y={17}
+          anchor="start"
+          text={title}
+          hue={isSolved ? "good" : undefined}
+          size={15}
+          weight={800}
+        />
+        <Panel x={6} y={34} width={span - 12} height={100} />
+        {MOVES.map(({ day, name }, i) => (
+          <At key={day} x={10 + pitch * (i + 0.5)} y={94}>
+            <Text y={-46} text={day} size={13} hue="gray" />
+            {deleted.includes(i) ? (
+              <>
+                <Emblem name="wastebasket" y={-10} size={36} />
+                <Text y={20} text={name} hue="gray" isStruck />
+              </>
+            ) : canDelete(i) ? (
+              <Pressable
+                label={`Delete ${name}’s event from ${day}`}
+                onPress={() => setDeleted([...deleted, i])}
+              >
+                <rect
+                  x={2 - pitch / 2}
+                  y={-34}
+                  width={pitch - 4}
+                  height={68}
+                  rx={6}
+                  strokeWidth={2.5}
+                  style={{ fill: tint("blue"), stroke: color("blue") }}
+                />
+                <Letter index={i} width={pitch - 12} />
+              </Pressable>
+            ) : (
+              <Letter index={i} width={pitch - 12} />
+            )}
+          </At>
+        ))}
+        {CUSTOMERS.map((name, i) => (
+          <At key={name} x={(span * (i + 0.5)) / CUSTOMERS.length} y={230}>
+            <Doorstep name={name} deleted={excess === 0 ? deleted : null} />
+          </At>
+        ))}
+        <At x={span / 2} y={HEIGHT - 25}>
+          {excess > 0 ? (
+            <Chip
+              text={`Pick ${isByAge ? "the oldest" : "an"} event to delete. ${excess} to go.`}
+              size={14}
+            />
+          ) : (
+            <Button label={action} width={150} height={34} onPress={restart}>
+              <Text text={action} size={15} />
+            </Button>
+          )}
+        </At>
+      </g>
     </>
   );
 }
@@ -70,6 +172,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "A log has six days of events. Retention keeps the last three, and loses Bob’s only event. Compaction keeps the latest event for each of Ann, Bob, and Cam.",
+    `A log has six address changes, but room for only three: ${MOVES.map(({ name, city }) => `${name} to ${city}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<null>;

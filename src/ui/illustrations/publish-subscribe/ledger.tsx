@@ -46,7 +46,11 @@ function resultOf(past: readonly Delivery[], orders: readonly Attempt[]) {
       isOver: false,
     } as const;
   if (savedBy !== null)
-    return { text: `★ ${id} finds the ID and skips it!`, hue: "good", isOver: true } as const;
+    return {
+      text: `★ Exactly one coupon! ${id} finds the ID.`,
+      hue: "good",
+      isOver: true,
+    } as const;
   if (couponsFor(past, order) === 1)
     return { text: `${id} sends ${name} a coupon.`, hue: "gray", isOver: false } as const;
   const text =

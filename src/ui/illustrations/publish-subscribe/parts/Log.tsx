@@ -18,6 +18,8 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Shoppers } from "./Plan.tsx";
+import { Refusal } from "./Refusal.tsx";
 import { isRush } from "./Rush.tsx";
 import { CustomerHead } from "./Subscribers.tsx";
 
@@ -72,6 +74,8 @@ interface LogProps {
 }
 
 const SLOTS = 6;
+/** The final challenge offers batches up to this size. */
+const MAX_BATCH = 4;
 const MAX_PILE = 20;
 
 /** Draws a partition from its top left corner. Events that don't fit on the shelf pile up at its end. */
@@ -82,7 +86,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isPlain = isRush(facts);
   const entries = shelf.entries.filter(({ offset }) => !isPlain || offset >= flags[0]!.offset - 1);
   const isWide = width > 500;
-  const { isForChild, isPlanning = false } = useEnvironment();
+  const { isForChild, isPlanning = false, you } = useEnvironment();
   // The first scene comes before logs and flags, and the second comes before partitions.
   const isBare = focus === "fan-out";
   const name = focus === null && shelves.length === 1 && !isForChild ? "Log" : `P${partition}`;
@@ -90,10 +94,18 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const left = isBare ? 14 : isSpelledOut ? 100 : isWide ? 66 : 36;
   const showsStalls = focus === "stalls" || focus === "lab";
   const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
-  const pitch = (width - left - end) / SLOTS;
+  // The scenes about one or two orders have room for larger envelopes.
+  const isCloseUp =
+    isWide &&
+    height > 100 &&
+    you === null &&
+    length < 4 &&
+    (focus === "steps" || focus === "generations");
+  const slots = isCloseUp ? 4 : SLOTS;
+  const pitch = (width - left - end) / slots;
   const size = height > 100 && isWide ? 16 : 13;
   const floor = height - (isBare ? 0.3 * height : height > 100 ? 30 : 4);
-  const tall = Math.min(isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
+  const tall = Math.min(isCloseUp ? 90 : isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
   const first = entries[0]?.offset ?? 0;
   const xAt = (offset: number): number =>
     left + pitch * Math.max(0, Math.min(SLOTS, offset - first));
@@ -104,6 +116,9 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const customer = focus === "stalls" && isWide && height > 55 ? entries.at(-1)?.key : undefined;
   const shownFlags = flags.slice(0, isBare ? 0 : height > 100 ? 2 : 1);
   const overflow = length - first - SLOTS;
+  const refused = facts.readers.find(({ task }) => task?.commit === "refused")?.task;
+  const stale =
+    focus === "generations" && you === null && entries.find(({ key }) => key === refused?.name);
   const parcel = end / 5.5;
   return (
     <>
@@ -134,7 +149,9 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
         weight={800}
       />
       {Array.from(
-        { length: Math.min(isPlanning || isBare ? SLOTS : batch, SLOTS - entries.length) },
+        {
+          length: Math.min(isPlanning ? MAX_BATCH : isBare ? SLOTS : batch, slots - entries.length),
+        },
         (_, i) => (
           <rect
             key={i}
@@ -248,7 +265,11 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
                   x={pitch / 2}
                   y={tall > 40 ? -0.23 * tall : -tall / 2}
                   text={key}
-                  size={isWide ? Math.min(focus === "stalls" ? 16 : 20, 0.62 * tall) : 13}
+                  size={
+                    isWide
+                      ? Math.min(focus === "stalls" ? 16 : isCloseUp ? 26 : 20, 0.62 * tall)
+                      : 13
+                  }
                   weight={800}
                 />
               )}
@@ -256,6 +277,11 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           </At>
         );
       })}
+      {stale && (
+        <At x={xAt(stale.offset + 1)} y={floor}>
+          <Refusal height={tall} isWide={isWide} />
+        </At>
+      )}
       {shownFlags.map((flag, i) => (
         <At key={i} x={xAt(flag.offset)} y={floor}>
           <Pennant
@@ -275,6 +301,11 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           text={isWide ? `Batch: ${batch}` : "Batch"}
           size={size}
         />
+      )}
+      {isPlanning && (
+        <At x={xAt(MAX_BATCH) + 4} y={floor - tall / 2}>
+          <Shoppers partition={partition} partitions={shelves.length} pitch={pitch - 2} />
+        </At>
       )}
       {isPlanning && partition === 0 && (
         <Handle setting="set batch" at={(count) => [xAt(count), floor - tall / 2 + 3]} isBare />

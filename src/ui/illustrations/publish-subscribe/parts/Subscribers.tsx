@@ -98,6 +98,8 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
         size={size}
       />
     );
+  if (!task && focus === "lag" && !isRush(facts))
+    return <Text y={-26} text="no orders" max={0.55 * width} hue="gray" size={size} />;
   if (!task) return null;
   if (isRush(facts)) return <Text y={-26} text={`${batch} at a time`} size={size} />;
   const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
@@ -125,7 +127,7 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
   return (commitsFirst ? steps.toReversed() : steps).map(({ text, hue }, i) => (
     <Chip
       key={i}
-      y={(size > 13 ? -19 : -15) - (1 - i) * (1.2 * size + 9)}
+      y={size > 13 ? -19 - (1 - i) * 28.2 : -12.5 - (1 - i) * 24}
       text={size > 13 && text === "Send" ? `Send to ${task.name}` : text}
       hue={hue}
       look={hue === "gray" ? "open" : "solid"}
@@ -282,7 +284,8 @@ function Coupon({
   readonly order: Purchase;
   readonly isWide: boolean;
 }) {
-  const [prize, nothing] = useEnvironment().isForChild ? ["card", "none"] : ["$20", "$0"];
+  const { isForChild } = useEnvironment();
+  const [prize, nothing] = isForChild ? ["card", "none"] : ["$20", "$0"];
   const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
   const count = coupons > 1 && !isWide ? `× ${coupons}` : prize;
   return (
@@ -295,7 +298,7 @@ function Coupon({
       />
       <Text
         text={isSkipped ? nothing : coupons === 0 ? "…" : count}
-        size={isWide ? 15 : 13}
+        size={isWide && !isForChild ? 15 : 13}
         hue={hue}
         weight={800}
       />
