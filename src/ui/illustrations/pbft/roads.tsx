@@ -58,7 +58,7 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
           key={name}
           cx={cityX(name)}
           cy={ground - 4 * scale}
-          rx={Math.min(0.15 * width, 40 * scale)}
+          rx={Math.min(0.15 * width, 40 * scale, width - cityX(name) - 2)}
           ry={14 * scale}
           style={{ fill: name === "Atlantis" ? SCENERY.water : SCENERY.hill }}
         />
