@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Kitchen } from "../../protocols/consistent-hashing/kitchen.ts";
+import { RUSH } from "../../protocols/consistent-hashing/rush.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -64,4 +65,20 @@ test.each([
 test("the pizza’s former owner stays the same while the pizza moves", () => {
   for (const seconds of [0.95, 1.5, 3])
     expect(factsAt("2-one-node-more", seconds).formerOwners["k16"]).toBe("s3");
+});
+
+test("the hot key’s puzzle has the rings that its rules were tested with", () => {
+  const rings = RUSH.rings.map(({ recipes }) => [
+    recipes
+      .slice(0, -1)
+      .map(({ servers }) => servers[0])
+      .join(""),
+    recipes.at(-1)!.servers,
+  ]);
+  expect(rings).toEqual([
+    ["220322021223202", [3, 0, 2, 1]],
+    ["123313331021022", [0, 2, 1, 3]],
+    ["320111022021022", [0, 2, 1, 3]],
+    ["320101132232012", [0, 2, 3, 1]],
+  ]);
 });

@@ -36,7 +36,7 @@ export const lab: LabGuide = {
       text: {
         five: "Only one friend has each book. If that friend is asleep, you have to wait.",
         student:
-          "Keys aren’t replicated here, so a crashed server’s keys are unavailable until it restarts. A crash doesn’t remove the server from the [membership view](term:membership-view).",
+          "Keys aren’t replicated here, so a crashed server’s keys are unavailable until it restarts. The Registry still [lists it as a member](term:membership-view), so no one takes over its keys.",
         expert:
           "With one copy of each key, reassigning a crashed server’s arcs would only produce misses. A membership change also stalls until every member has reported.",
       },

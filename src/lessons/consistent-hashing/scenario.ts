@@ -17,6 +17,7 @@ import {
   replicas,
   withSpares,
 } from "../../protocols/consistent-hashing/kitchen.ts";
+import { rush } from "../../protocols/consistent-hashing/rush.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { lab } from "./lab.ts";
 import { faultPresets } from "./presets.ts";
@@ -58,6 +59,7 @@ export const scenario = lesson({
     replicas,
     counter,
     ...closeUps,
+    rush,
   ],
   hashRing: "ring",
   faults: { ...DEFAULT_FAULTS, stall: true, down: 2 },

@@ -32,7 +32,7 @@ function Picture({ width, height }: PictureProps<null>) {
             x={-0.115 * width}
             y={0.07 * height}
             width={0.23 * width}
-            height={0.62 * height}
+            height={(servers > BEFORE ? 0.51 : 0.62) * height}
             hue={hueOf(i + 1)}
           />
           <Portrait
@@ -41,6 +41,7 @@ function Picture({ width, height }: PictureProps<null>) {
             mood={servers === BEFORE ? "happy" : "worried"}
           />
           <Text y={0.115 * height} text={`remainder ${i}`} size={font} weight={500} />
+          <Chip x={-2.5 * font} text={`s${i + 1}`} hue={hueOf(i + 1)} look="solid" size={font} />
         </At>
       ))}
       {HASHES.map((hash) => (
@@ -64,6 +65,15 @@ function Picture({ width, height }: PictureProps<null>) {
         </At>
       ))}
       <Text x={0.44 * width} y={height - 26} text={`hash mod ${servers}`} size={1.15 * font} />
+      {servers > BEFORE && (
+        <Text
+          x={width / 2}
+          y={0.795 * height - 4}
+          text={`Only ${HASHES.filter((hash) => hash % servers === hash % BEFORE).length} of ${HASHES.length} stay put.`}
+          size={1.15 * font}
+          hue="bad"
+        />
+      )}
       <Thumb
         at={(value) => [xOf(value - 1), height - 26]}
         dial={createDial("Servers", [BEFORE, BEFORE + 1], [servers, setServers])}

@@ -46,7 +46,7 @@ function Picture({ width, height }: PictureProps<null>) {
   });
   const remark = {
     going: `The ${order.food}\nis on ${order.to}!`,
-    delivered: `${hops.length} hops.\nThat’s fast!`,
+    delivered: isSolved ? "Halving is\nso fast!" : "Got it! One\nmore order.",
     late: `Still ${left}\nshort!`,
     overshot: "You went\npast it!",
   }[fate];
@@ -71,7 +71,7 @@ function Picture({ width, height }: PictureProps<null>) {
         const isNamed = isKnown || i === order.to || i === here;
         return (
           <g key={i}>
-            <At {...at(i)} opacity={isKnown || path.includes(i) ? 1 : 0.4}>
+            <At {...at(i)} opacity={isKnown || path.includes(i) ? 1 : 0.55}>
               <At y={0.9 * font}>
                 <Hat hue={isKnown ? "blue" : "gray"} size={1.4 * font} />
               </At>

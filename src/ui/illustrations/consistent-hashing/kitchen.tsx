@@ -328,7 +328,7 @@ function Round({ facts, width, messages, deciding }: Props) {
           width={3.5}
           isDashed
           label={`c1 would ask ${standIn}`}
-          labelAt={0.35}
+          labelAt={0.5}
         />
       )}
       {dialFor(VIRTUAL) ? (

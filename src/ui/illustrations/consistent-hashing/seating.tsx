@@ -128,8 +128,8 @@ function Picture({ width, height }: PictureProps<null>) {
       {seats.map((seat, chef) => {
         const distance = radius + 0.6 * head + (width > 500 ? 24 : 14);
         const [x, y] = placeOf(seat, distance);
-        // The name is next to the chef along the ring, where no handle can cover it.
-        const [nameX, nameY] = placeOf(seat + 0.56, distance);
+        // The name is next to the chef along the ring, on the lower side, away from the hat.
+        const [nameX, nameY] = placeOf(seat + (seat < SLOTS / 2 ? 0.62 : -0.62), distance);
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
@@ -154,6 +154,15 @@ function Picture({ width, height }: PictureProps<null>) {
             <At x={width > 500 ? 610 : 326} y={height * (0.1 + 0.3 * chef)}>
               <Load server={chef + 1} foods={loads[chef]!} font={font} />
             </At>
+            {chef === 0 && (
+              <circle
+                cx={placeOf(seat)[0]}
+                cy={placeOf(seat)[1]}
+                r={7}
+                strokeWidth={2}
+                style={{ fill: SCENERY.paper, stroke: color("ink") }}
+              />
+            )}
             {chef > 0 && (
               <Thumb
                 isBare

@@ -23,9 +23,12 @@ interface ShelfProps {
   readonly isHidden: boolean;
 }
 
+/** The most recipes per shelf that the second round of `final-challenge.md` allows. */
+const GOAL = 6;
+
 /** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isChallenge, isForChild, nodeOf } = useEnvironment();
   const isDown = nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
   const isGone = server.hasLeft && server.count === 0;
@@ -109,6 +112,15 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             style={{ fill: tint(hue, 0.14) }}
           />
         ))}
+      {isChallenge && hasSlots && !isGone && (
+        <Explained as={`Limit: at most ${GOAL} recipes once B retires`}>
+          <path
+            d={`M${4 + size * GOAL} ${board} v${-size - 4}`}
+            strokeWidth={3}
+            style={{ stroke: color("ink") }}
+          />
+        </Explained>
+      )}
       {!isHidden &&
         items.map(({ emblem, isSent }, i) => (
           <Explained key={emblem} as={isSent && "Sent key: the old owner has sent a copy of it"}>
@@ -143,7 +155,15 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             strokeWidth={2.5}
             style={{ stroke: color("ink") }}
           />
-          {isWide && <Text x={lengthOf(fairShare(facts))} y={board - 33} text="fair" size={13} />}
+          {isWide && (
+            <Text
+              x={lengthOf(fairShare(facts)) - 2}
+              anchor="start"
+              y={board - 33}
+              text={`fair: ${Math.round(fairShare(facts))}`}
+              size={13}
+            />
+          )}
         </>
       )}
     </>

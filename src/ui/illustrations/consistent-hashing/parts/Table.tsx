@@ -55,6 +55,8 @@ function inTracks(keys: Kitchen["keys"], gap: number) {
 const CLEAR_WIDTH = 76;
 /** With this many positions, the dividers between them would hide the arcs. */
 const MAX_DIVIDERS = 104;
+/** The most positions that get a hat and a slice of the table. */
+const MAX_HATS = 160;
 
 /** Returns how far a chef steps back, so that the name tag clears the ring and a lookup's arrow. */
 const setbackOf = (at: number) => (at < 0.12 ? 28 : at < 0.5 ? 12 : 10);
@@ -79,7 +81,7 @@ interface TableProps {
 }
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
-  const { isForChild, measure } = useEnvironment();
+  const { isForChild, isPlanning, measure } = useEnvironment();
   const { points, occupied, servers, headline, only } = facts;
   // The child's question about the mango comes before the beat that adds the other keys.
   const placed =
@@ -118,8 +120,8 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const isWrapped = !isWide && measure(headline.text, 13) > CLEAR_WIDTH;
   return (
     <>
-      <circle r={radius} strokeWidth={2} style={{ fill: SCENERY.sand, stroke: EDGE }} />
-      {points.length < MAX_DIVIDERS &&
+      <circle r={radius} strokeWidth={2} style={{ fill: SCENERY.paper, stroke: EDGE }} />
+      {points.length <= MAX_HATS &&
         points.map(({ at, arc: { node, open } }, i) => (
           <path
             key={at}
@@ -139,7 +141,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           <Text text="clockwise" size={isWide ? 17 : 13} />
         </>
       )}
-      {points.length < MAX_DIVIDERS &&
+      {points.length <= MAX_HATS &&
         servers.every(({ seats: own }) => own.length === 0) &&
         points
           .filter(({ at }) => occupied.includes(at))
@@ -213,7 +215,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           {dish.emblem && facts.lost.includes(dish.id) && <Mark kind="cross" size={0.7 * plate} />}
           {facts.movedTwice.includes(dish.id) &&
             (isWide ? (
-              <Chip y={0.42 * plate} text="2×" hue="bad" look="solid" size={13} />
+              <Chip x={0.55 * plate} y={0.5 * plate} text="2×" hue="bad" look="solid" size={13} />
             ) : (
               <Mark kind="alert" y={0.42 * plate} size={12} />
             ))}
@@ -277,7 +279,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             <At
               key={`${server.id} ${n}`}
               {...placeAt(at, radius + 1.2 * rim)}
-              opacity={server.isMember ? 1 : 0}
+              opacity={server.isMember ? 1 : isPlanning && !server.hasLeft ? 0.5 : 0}
             >
               <At y={1.2 * rim}>
                 <VirtualNode hue={hueOf(server.epoch)} size={1.8 * rim} />
