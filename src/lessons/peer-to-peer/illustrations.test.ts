@@ -1,9 +1,8 @@
 /** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Waits } from "../../protocols/peer-to-peer/metrics.ts";
 import type { Crowd, Room } from "../../protocols/peer-to-peer/pictures.ts";
-import type { Lookup, Searches } from "../../protocols/peer-to-peer/searches.ts";
+import type { Lookup, Searches, Shortcuts } from "../../protocols/peer-to-peer/searches.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -26,12 +25,11 @@ test("Carol's third offer pays Alice back, and her fourth is optimistic", () => 
   });
 });
 
-test("100 peers wait ten hours for the server, but under an hour in a swarm", () => {
-  expect(factsAt<Waits>("5-hundred", 0, "waits").crowds.at(-1)).toEqual({
-    count: 100,
-    alone: 600,
-    swarm: 54.5,
-  });
+test.each([
+  ["3-in-order", [1, 1, 2, 2, 3, 3, 4, 4]],
+  ["3-rarest-first", [1, 2, 3, 4, 5, 6, 7, 8]],
+])("in %s, the server uploads %j before it crashes", (run, chunks) => {
+  expect(factsAt<Room>(run, 10.2, "served").served.toSorted((a, b) => a - b)).toEqual(chunks);
 });
 
 test("the crowd's upload rate has the unit of its story", () => {
@@ -67,4 +65,13 @@ test("the example lookup takes the route in the Chord paper", () => {
 
 test("the lab's room has no deadline", () => {
   expect(factsAt<Room>("1-server-alone", 16, "free-play").kickoff).toBeNull();
+});
+
+test("both lookups of the routing puzzle have the shortcuts that they need", () => {
+  const { tables } = factsAt<Shortcuts>("5-hundred", 0, "route");
+  for (const route of [
+    [56, 32, 42, 48],
+    [8, 32, 38, 48],
+  ])
+    for (const [i, peer] of route.slice(1).entries()) expect(tables[route[i]!]).toContain(peer);
 });

@@ -10,7 +10,6 @@ import {
   progress,
   unreachable,
   uploads,
-  waits,
 } from "../../protocols/peer-to-peer/metrics.ts";
 import { eachChunkOnce, reciprocation } from "../../protocols/peer-to-peer/invariants.ts";
 import { arena, crowd, examples, rooms } from "../../protocols/peer-to-peer/pictures.ts";
@@ -73,7 +72,6 @@ export const scenario = lesson({
     tracker,
     flood,
     crowd,
-    waits,
     searches,
     ...lookups,
   ],

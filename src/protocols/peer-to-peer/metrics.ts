@@ -17,7 +17,6 @@ import {
   numberOf,
   type Bar,
   type Figure,
-  type Illustration,
   type Micros,
   type NodeState,
   type TableCell,
@@ -165,31 +164,6 @@ function boundOf(world: World, count: number, uploading: number): Micros {
   const server = numberOf(world.settings.parameters["uplink"]);
   return copyTimeOf(chunksOf(world)) * Math.max(1 / server, count / (server + uploading));
 }
-
-export interface Waits {
-  /** The best possible times for crowds of several sizes, in minutes. */
-  readonly crowds: readonly {
-    readonly count: number;
-    readonly alone: number;
-    readonly swarm: number;
-  }[];
-}
-
-/** Compares the two lower bounds for the large file, for which a simulated second stands for a minute. */
-export const waits = figureMetric("waits", (world): Illustration<Waits> | null => {
-  if (chunksOf(world) <= FEW_CHUNKS) return null;
-  const crowds = [10, 30, 100].map((count) => ({
-    count,
-    alone: seconds(boundOf(world, count, 0)),
-    swarm: seconds(boundOf(world, count, count)),
-  }));
-  return {
-    type: "illustration",
-    name: "peer-to-peer/waits",
-    title: "The shortest possible wait for the update",
-    facts: { crowds },
-  };
-});
 
 /** Summarizes the download. `took` is the time at which the last peer finished, or null until then. */
 function summarize(state: Progress, world: World) {

@@ -65,9 +65,12 @@ export interface Room {
   readonly desks: readonly Desk[];
   readonly uploads: readonly Upload[];
   readonly ledger: Ledger | null;
+  /** The chunks that the server has delivered, if the picture is about them. */
+  readonly served: readonly number[];
 }
 
 interface Tally {
+  readonly served: readonly number[];
   readonly sent: Readonly<Record<NodeId, number>>;
   readonly offer: Choice | null;
 }
@@ -98,6 +101,7 @@ interface RoomOptions {
   /** The peer whose offers the picture follows. */
   readonly owner?: NodeId;
   readonly kickoff?: Room["kickoff"];
+  readonly listsServed?: boolean;
 }
 
 /** Creates a picture of the room. */
@@ -105,24 +109,31 @@ function roomMetric(
   id: string,
   focus: Room["focus"],
   title: string,
-  { owner, kickoff = KICKOFF }: RoomOptions = {},
+  { owner, kickoff = KICKOFF, listsServed = false }: RoomOptions = {},
 ) {
   return defineMetric<Tally>({
     id,
     current: true,
-    start: () => ({ sent: {}, offer: null }),
+    start: () => ({ sent: {}, served: [], offer: null }),
     on: {
       log: {
-        stored: (tally, { from }, _, { nodes }) =>
+        stored: (tally, { from, chunk }, _, { nodes }) =>
           nodes.length > MAX_DESKS
             ? tally
-            : { ...tally, sent: { ...tally.sent, [from]: (tally.sent[from] ?? 0) + 1 } },
+            : {
+                ...tally,
+                sent: { ...tally.sent, [from]: (tally.sent[from] ?? 0) + 1 },
+                served:
+                  listsServed && from === SERVER
+                    ? [...tally.served, chunk].slice(-MAX_CHUNKS)
+                    : tally.served,
+              },
         unchoked: (tally, choice, { node }) =>
           node === owner ? { ...tally, offer: choice } : tally,
       },
     },
     read: () => [],
-    figure({ sent, offer }, world): Illustration<Room> | null {
+    figure({ sent, served, offer }, world): Illustration<Room> | null {
       const size = chunksOf(world);
       if (world.nodes.length > MAX_DESKS || size > MAX_CHUNKS) return null;
       const desks = world.nodes.map((node) => ({
@@ -143,7 +154,7 @@ function roomMetric(
         type: "illustration",
         name: "peer-to-peer/room",
         title,
-        facts: { focus, size, kickoff, desks, uploads: uploadsIn(world), ledger },
+        facts: { focus, size, kickoff, desks, uploads: uploadsIn(world), ledger, served },
       };
     },
   });
@@ -152,6 +163,7 @@ function roomMetric(
 export const rooms = [
   roomMetric("room", "uplinks", "Who’s uploading?"),
   roomMetric("copies", "copies", "Who has which chunk?"),
+  roomMetric("served", "copies", "Who has which chunk?", { listsServed: true }),
   roomMetric("bill", "bill", "Who has which chunk?"),
   roomMetric("free-play", "copies", "Who has which chunk?", { kickoff: null }),
   roomMetric("favors", "favors", "Who gets the next turn?", { owner: "p3" }),

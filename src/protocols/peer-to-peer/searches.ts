@@ -121,23 +121,39 @@ export interface Shortcuts {
   readonly start: number;
   /** Each peer's finger table. */
   readonly tables: Readonly<Record<number, readonly number[]>>;
-  /** The file that the learner has to find, if any. */
-  readonly goal: { readonly key: number; readonly owner: number } | null;
+  /** The lookups that the learner has to route, if any. */
+  readonly errands: readonly Errand[];
 }
 
-const TABLES = Object.fromEntries(RING.map((peer) => [peer, fingersOf(peer)]));
+export interface Errand {
+  readonly asker: string;
+  readonly start: number;
+  readonly key: number;
+  /** A peer that has left, but is still in the finger tables. */
+  readonly departed: number | null;
+}
 
-const shortcutsMetric = (id: string, start: number, goal: Shortcuts["goal"]) =>
+const ROUTING: Shortcuts = {
+  size: RING_SIZE,
+  start: 56,
+  tables: Object.fromEntries(RING.map((peer) => [peer, fingersOf(peer)])),
+  errands: [
+    { asker: "Dave", start: 56, key: 45, departed: null },
+    { asker: "Alice", start: 8, key: 40, departed: 42 },
+  ],
+};
+
+const shortcutsMetric = (id: string, facts: Shortcuts) =>
   figureMetric(id, (): Illustration<Shortcuts> => ({
     type: "illustration",
     name: "peer-to-peer/shortcuts",
     title: "An example: a ring numbered 0 to 63",
-    facts: { size: RING_SIZE, start, tables: TABLES, goal },
+    facts,
   }));
 
 export const lookups = [
-  shortcutsMetric("fingers", 8, null),
-  shortcutsMetric("route", 56, { key: 50, owner: ownerOf(50) }),
+  shortcutsMetric("fingers", { ...ROUTING, start: 8, errands: [] }),
+  shortcutsMetric("route", ROUTING),
   lookupMetric("ring", chordExample(0)),
   lookupMetric("lookup", chordExample(3)),
 ];

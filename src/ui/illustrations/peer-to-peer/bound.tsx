@@ -128,8 +128,9 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         </At>
       ))}
+      <Text x={10} y={0.93 * height} anchor="start" text="Peers" size={font} />
       <Thumb
-        at={(value) => [width * (0.08 + 0.14 * CROWDS.indexOf(value)), 0.93 * height]}
+        at={(value) => [width * (0.2 + 0.12 * CROWDS.indexOf(value)), 0.93 * height]}
         dial={createDial("Players", CROWDS, [peers, setPeers], (value) =>
           value.toLocaleString("en-US"),
         )}

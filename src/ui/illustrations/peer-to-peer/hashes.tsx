@@ -38,8 +38,8 @@ function verdictOn({ state, delivery: { chunk, contents } }: Game): string {
 
 /** Confirms the last choice, which was right, and counts the deliveries. */
 function progressOf(choices: readonly boolean[]): string {
-  const praise = choices.at(-1) ? "Yes, the last one was real." : "Yes, the last one was fake.";
-  return `${choices.length > 0 ? `${praise} This is` : "Delivery"} ${choices.length + 1} of ${DELIVERIES.length}`;
+  const count = `Delivery ${choices.length + 1} of ${DELIVERIES.length}`;
+  return choices.length > 0 ? `${DELIVERIES[choices.length - 1]!.lesson} ${count}.` : count;
 }
 
 /** Draws Alice's screen, whose origin is its center. */
@@ -200,7 +200,12 @@ function Picture({ width, height }: PictureProps<null>) {
           </Button>
         </At>
       ))}
-      {isWide && <ExampleTag x={width - 8} y={height - 18} anchor="end" size={13} />}
+      <ExampleTag
+        x={isWide ? width - 8 : middle}
+        y={isWide ? height - 18 : 0.28 * height}
+        anchor={isWide ? "end" : "middle"}
+        size={13}
+      />
       <Cheer when={state === "solved"} />
     </>
   );

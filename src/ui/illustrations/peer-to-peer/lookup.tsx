@@ -14,7 +14,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Asker, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const { size, peers, key, owner, route, fingers, holders } = facts;
@@ -63,14 +63,14 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           key={peer}
           ring={ring}
           number={peer}
+          name={peer === route[0] ? "Alice" : undefined}
           hue={peer === owner ? "good" : route.includes(peer) ? "orange" : "gray"}
         />
       ))}
-      <Asker ring={ring} number={route[0]!} name="Alice" />
       {isDone && (
         <Chip
-          x={cx + (isWide ? -0.16 : -0.1) * radius}
-          y={cy + (isWide ? -0.66 : -0.6) * radius}
+          x={cx - 0.14 * radius}
+          y={cy - 0.62 * radius}
           text={`“Ask ${holders.join("\nor ")}.”`}
           hue="good"
           size={font}
@@ -81,7 +81,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           <Text y={-0.4 * row} text={`Distance\nleft to ${key}`} size={font} />
           {route.map((peer, i) => {
             const distance = peer === owner ? 0 : key - peer;
-            const length = isWide ? 170 : 82;
+            const length = isWide ? 170 : 84;
             return (
               <At key={peer} x={-length / 2} y={(1.45 * i + 0.9) * row}>
                 <Text

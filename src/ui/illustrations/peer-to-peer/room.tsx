@@ -18,10 +18,11 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Chunk } from "./parts/Chunk.tsx";
-import { Cord } from "./parts/Cord.tsx";
+import { Cord, UNPLUG } from "./parts/Cord.tsx";
 import { Copies, Favors, Uplinks } from "./parts/Counts.tsx";
 import { layOut, stockOf, type Layout } from "./parts/layout.ts";
 import { Outcome } from "./parts/Outcome.tsx";
+import { Served } from "./parts/Served.tsx";
 import { Station } from "./parts/Station.tsx";
 
 /** Each arc's inset and height depend on how many desks it spans, so that longer arcs clear shorter ones. */
@@ -107,13 +108,15 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
   );
 }
 
-/** The options of the first question in `final-challenge.md`. */
-const SPEEDS = ["slow", "medium", "fast"];
+/** The time per upload, in µs, with each option of the first question in `final-challenge.md`. */
+const UPLOAD_TIMES = [1_200_000, 700_000, 450_000];
+/** When the server's first upload starts, in µs. */
+const FIRST_UPLOAD = 100_000;
 /** What a player asks for with each option of the third question in `final-challenge.md`. */
 const REQUESTS = ["Chunks in order, please!", "The rarest chunk, please!"];
 
 function Picture({ facts: room, width, height, time, deciding }: PictureProps<Room>) {
-  const { actionOn, isCut, isCutEitherWay, isPlanning, plan, you } = useEnvironment();
+  const { actionOn, dialFor, isCut, isCutEitherWay, isPlanning, plan, you } = useEnvironment();
   const { desks, ledger, focus, kickoff } = room;
   const layout = layOut(width, height, desks.length);
   const { isShort, isWide, floor } = layout;
@@ -139,6 +142,7 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
   const isBusy = ({ a, b }: { readonly a: string; readonly b: string }) =>
     Boolean(followed) &&
     uploads.some(({ from, to }) => [a, b].includes(from) && [a, b].includes(to));
+  const unplugged = dialFor(UNPLUG)?.value ?? FIRST_UPLOAD;
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
@@ -176,7 +180,7 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
           anchor="start"
           text={
             isPlanning
-              ? `Server speed: ${SPEEDS[plan?.[0] ?? 0]}`
+              ? `Server uploads: up to ${Math.floor((unplugged - FIRST_UPLOAD) / UPLOAD_TIMES[plan?.[0] ?? 0]!)}`
               : `Server uploads this round: ${desks[0]!.sent}`
           }
           hue="orange"
@@ -197,6 +201,9 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
             hue="orange"
           />
         </At>
+      )}
+      {!isShort && desks[0]!.isDown && room.served.length > 0 && (
+        <Served room={room} layout={layout} />
       )}
       {desks.map((desk, i) => (
         <Station key={desk.id} {...{ room, desk, layout }} x={layout.xOf(i)} isLate={left <= 0} />

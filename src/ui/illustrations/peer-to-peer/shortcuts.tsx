@@ -1,26 +1,31 @@
-/** One peer's finger table on the ring. In the game, the learner routes a lookup by clicking shortcuts. */
+/** One peer's finger table on the ring. In the game, the learner routes lookups by picking shortcuts. */
 import { useState } from "react";
-import type { Shortcuts } from "../../../protocols/peer-to-peer/searches.ts";
-import { Arrow, At, Chip, Text, type Drawing, type Hue, type PictureProps } from "../kit/index.ts";
+import type { Errand, Shortcuts } from "../../../protocols/peer-to-peer/searches.ts";
+import { Arrow, At, Chip, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Pressable } from "../kit/Button.tsx";
-import { Asker, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { Button, Pressable } from "../kit/Button.tsx";
+import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { fateOf, MAX_HOPS, type Fate } from "./parts/routing.ts";
 
 type Props = PictureProps<Shortcuts>;
 
-const MAX_HOPS = 3;
+const LOOKS = {
+  going: { hue: "gray", mood: "neutral" },
+  found: { hue: "good", mood: "happy" },
+  gone: { hue: "bad", mood: "sad" },
+  overshot: { hue: "bad", mood: "sad" },
+  late: { hue: "warning", mood: "worried" },
+} as const;
 
-function reportOn({ size, goal }: Shortcuts, route: readonly number[]): { text: string; hue: Hue } {
-  const hops = route.length - 1;
-  const [left = 0, before = size] = route
-    .toReversed()
-    .map((peer) => (goal!.owner - peer + size) % size);
-  if (left === 0)
-    return hops <= MAX_HOPS
-      ? { text: `Found in ${hops} hops! Peer ${goal!.owner} lists file ${goal!.key}.`, hue: "good" }
-      : { text: `Found, but in ${hops} hops.`, hue: "warning" };
-  if (left > before) return { text: "Too far! Now you have to go around.", hue: "bad" };
-  return { text: `Find file ${goal!.key} in ${MAX_HOPS} hops. Used: ${hops}`, hue: "gray" };
+function reportOn(fate: Fate, { key, departed }: Errand, route: readonly number[]): string {
+  const [here, hops] = [route.at(-1), route.length - 1];
+  return {
+    going: `${departed === null ? "" : `Peer ${departed} just left! `}Find file ${key}. Hops left: ${MAX_HOPS - hops}`,
+    found: `Found in ${hops} hops! Peer ${here} ${departed === null ? `lists file ${key}` : `took over from ${departed}`}.`,
+    gone: "No answer! That shortcut is stale.",
+    overshot: `Too far! First, get to the last peer before ${key}.`,
+    late: "Out of hops! Take longer shortcuts.",
+  }[fate];
 }
 
 function FingerTable({
@@ -43,50 +48,61 @@ function FingerTable({
   );
 }
 
-function Ring(props: Props) {
-  const { facts, width, height } = props;
-  const { start, tables, goal } = facts;
+function Ring({ facts, width, height }: Props) {
+  const { tables, errands } = facts;
   const ring = ringOf(facts.size, width, height);
   const { radius, disc, font, placeOf, column } = ring;
-  const [route, setRoute] = useState([start]);
+  const [round, setRound] = useState(0);
+  const [hops, setHops] = useState<readonly number[]>([]);
+  const errand = errands[round];
+  const route = [errand?.start ?? facts.start, ...hops];
+  const asker = errand?.asker ?? "Alice";
   const here = route.at(-1)!;
-  const exits = here === goal?.owner ? [] : [...new Set(tables[here])];
+  const fate = errand ? fateOf(facts, errand, route) : "going";
+  const exits = fate === "going" ? [...new Set(tables[here])] : [];
+  const { hue, mood } = LOOKS[fate];
+  const isSolved = fate === "found" && round === errands.length - 1;
+  const action = fate === "found" && !isSolved ? "Next file" : "Start over";
+  const arcOf = (from: number, to: number) => ({
+    from: placeOf(from),
+    to: placeOf(to),
+    // An arrow always bends toward the center, even if it goes more than halfway around.
+    bend: ((to - from + facts.size) % facts.size > facts.size / 2 ? 0.12 : -0.24) * radius,
+    gap: disc + 3,
+  });
+  function restart(): void {
+    if (fate === "found") setRound((round + 1) % errands.length);
+    setHops([]);
+  }
   return (
     <>
       <Track ring={ring} />
-      {goal && <FileMarker ring={ring} number={goal.key} />}
-      {route.slice(1).map((peer, i) => (
-        <Arrow
-          key={i}
-          from={placeOf(route[i]!)}
-          to={placeOf(peer)}
-          bend={-0.2 * radius}
-          gap={disc}
-          hue="orange"
-          width={4}
-        />
+      {errand && <FileMarker ring={ring} number={errand.key} />}
+      {hops.map((peer, i) => (
+        <Arrow key={i} {...arcOf(route[i]!, peer)} hue="orange" width={4} />
       ))}
       {exits.map((peer) => (
-        <Arrow
-          key={peer}
-          from={placeOf(here)}
-          to={placeOf(peer)}
-          bend={-0.2 * radius}
-          gap={disc + 4}
-          hue="blue"
-          width={3}
-        />
+        <Arrow key={peer} {...arcOf(here, peer)} hue="blue" width={2.5} isDashed />
       ))}
       {Object.keys(tables)
         .map(Number)
         .map((peer) => {
-          const hue = peer === here ? "orange" : exits.includes(peer) ? "blue" : "gray";
-          const face = <Peer key={peer} ring={ring} number={peer} hue={hue} />;
-          return goal && hue === "blue" ? (
+          const own = fate === "going" ? "orange" : hue;
+          const face = (
+            <Peer
+              key={peer}
+              ring={ring}
+              number={peer}
+              hue={peer === here ? own : exits.includes(peer) ? "blue" : "gray"}
+              name={peer === route[0] ? asker : undefined}
+              isGone={peer === errand?.departed}
+            />
+          );
+          return errand && exits.includes(peer) ? (
             <Pressable
               key={peer}
               label={`Hop to peer ${peer}`}
-              onPress={() => setRoute([...route, peer])}
+              onPress={() => setHops([...hops, peer])}
             >
               {face}
             </Pressable>
@@ -94,20 +110,24 @@ function Ring(props: Props) {
             face
           );
         })}
-      <Asker ring={ring} number={start} name={goal ? "Dave" : "Alice"} />
       <At x={column} y={height / 2}>
-        {goal ? (
-          <Chip size={font} max={6.5 * font} {...reportOn(facts, route)} />
+        {errand ? (
+          <g aria-live="polite">
+            <Person id={asker} y={-6.9 * font} size={4 * font} mood={mood} />
+            <Chip size={font} max={6.2 * font} hue={hue} text={reportOn(fate, errand, route)} />
+          </g>
         ) : (
           <FingerTable facts={facts} font={font} />
         )}
-        {route.length > 1 && (
-          <Pressable label="Start over" onPress={() => setRoute([start])}>
-            <Chip y={6 * font} text="Start over" hue="blue" look="solid" size={font} />
-          </Pressable>
+        {hops.length > 0 && (
+          <At y={7 * font}>
+            <Button label={action} onPress={restart} width={6.6 * font} height={40}>
+              <Text text={action} hue="blue" size={font} />
+            </Button>
+          </At>
         )}
       </At>
-      <Cheer when={here === goal?.owner && route.length - 1 <= MAX_HOPS} />
+      <Cheer when={isSolved} />
     </>
   );
 }

@@ -2,7 +2,7 @@
 import { At, Chip, color, Emblem, Handle, Text, useEnvironment } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 
-const UNPLUG = "unplug";
+export const UNPLUG = "unplug";
 
 export function Cord({ layout, kickoff }: { readonly layout: Layout; readonly kickoff: number }) {
   const dial = useEnvironment().dialFor(UNPLUG);

@@ -1,28 +1,27 @@
 /** The DHT's ring, which looks the same in every picture of it. */
 import {
   At,
-  Chip,
   color,
   Emblem,
-  FAINT,
   Head,
   SCENERY,
-  shade,
+  Mark,
   SURFACE,
   Text,
+  tint,
   type Hue,
   type Point,
 } from "../../kit/index.ts";
 
 /** Lays out a ring with this many numbers. `column` is the center of the space beside it. */
 export function ringOf(size: number, width: number, height: number) {
-  const [cx, radius, disc, font] = width > 500 ? [280, 180, 25, 20] : [150, 106, 15, 13];
+  const [cx, radius, disc, font] = width > 500 ? [270, 170, 24, 20] : [138, 100, 14, 13];
   const cy = height / 2;
   const placeOf = (number: number, r = radius): Point => {
     const angle = (2 * Math.PI * number) / size;
     return [cx + r * Math.sin(angle), cy - r * Math.cos(angle)];
   };
-  const column = (cx + radius + disc + width) / 2;
+  const column = (cx + radius + 2.2 * disc + width) / 2;
   return { width, height, cx, cy, radius, disc, font, placeOf, column };
 }
 
@@ -34,50 +33,80 @@ export function Track({ ring: { width, height, cx, cy, radius } }: PartProps) {
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <circle cx={cx} cy={cy} r={radius} strokeWidth={8} style={{ fill: SURFACE, stroke: FAINT }} />
+      <circle
+        cx={cx}
+        cy={cy}
+        r={radius}
+        strokeWidth={8}
+        style={{ fill: SURFACE, stroke: SCENERY.wood }}
+      />
     </>
   );
 }
 
-export function Peer({
-  ring,
-  number,
-  hue,
-}: PartProps & { readonly number: number; readonly hue: Hue }) {
+interface PeerProps extends PartProps {
+  readonly number: number;
+  readonly hue: Hue;
+  /** The name to show, if this peer starts the lookup. */
+  readonly name?: string | undefined;
+  readonly isGone?: boolean;
+}
+
+/** The looks that none of the story's players has. */
+const STRANGERS = [5, 4, 6, 7];
+/** The story's players keep their faces in every picture of the ring. */
+const PLAYERS: Readonly<Record<number, string>> = { 8: "Alice", 56: "Dave" };
+
+/** Draws a player on the ring, with their number outside it. */
+export function Peer({ ring, number, hue, name, isGone = false }: PeerProps) {
+  const { placeOf, radius, disc, font } = ring;
+  const [x, y] = placeOf(number);
+  const [labelX, labelY] = placeOf(number, radius + disc + (name ? 1.6 : 0.8) * font);
+  const isIdle = hue === "gray";
   return (
-    <g transform={`translate(${ring.placeOf(number).join(" ")})`}>
-      <circle
-        r={ring.disc}
-        strokeWidth={2}
-        style={{ fill: hue === "gray" ? SCENERY.stone : shade(hue), stroke: color(hue) }}
+    <>
+      <At x={x} y={y}>
+        <circle
+          r={disc}
+          strokeWidth={isIdle ? 1.5 : disc / 6}
+          style={{ fill: isIdle ? SURFACE : tint(hue, 0.35), stroke: color(hue) }}
+        />
+        {isGone ? (
+          <Mark kind="cross" size={1.2 * disc} />
+        ) : (
+          <Head
+            id={PLAYERS[number] ?? ""}
+            look={STRANGERS[Math.floor(number / 5) % STRANGERS.length]!}
+            y={0.08 * disc}
+            size={1.4 * disc}
+            mood={isIdle ? "neutral" : hue === "bad" ? "worried" : "happy"}
+          />
+        )}
+      </At>
+      <Text
+        x={labelX}
+        y={labelY}
+        text={name ? `${name}: ${number}` : `${number}`}
+        size={font}
+        hue={isIdle ? "ink" : hue}
       />
-      <Text text={`${number}`} size={ring.font} fill={hue === "gray" ? color("ink") : SURFACE} />
-    </g>
+    </>
   );
 }
 
-/** Draws the player who starts the lookup, outside the ring next to their number. */
-export function Asker({
-  ring,
-  number,
-  name,
-}: PartProps & { readonly number: number; readonly name: string }) {
-  const [x, y] = ring.placeOf(number, ring.radius + 2.25 * ring.disc);
-  return <Head id={name} x={x} y={y} size={1.9 * ring.disc} mood="happy" />;
-}
-
-/** Marks a file's number on the ring. */
+/** Pins a file to its number on the ring. A phone has no room to name it. */
 export function FileMarker({ ring, number }: PartProps & { readonly number: number }) {
-  const { placeOf, radius, disc, font } = ring;
+  const { placeOf, radius, disc, width, cy } = ring;
+  const isWide = width > 500;
   const [dotX, dotY] = placeOf(number);
-  const [x, y] = [2.3 * font, dotY - 1.6 * disc];
+  const [x, y] = placeOf(number, radius + (isWide ? 3 : 2.1) * disc);
   return (
     <>
       <path d={`M${x} ${y} L${dotX} ${dotY}`} strokeWidth={2} style={{ stroke: color("good") }} />
-      <circle cx={dotX} cy={dotY} r={radius / 30} style={{ fill: color("good") }} />
+      <circle cx={dotX} cy={dotY} r={radius / 24} style={{ fill: color("good") }} />
       <At x={x} y={y}>
-        <Emblem name="video-game" size={2 * disc} />
-        <Chip y={-1.5 * disc} text={`file ${number}`} hue="good" size={Math.max(13, font - 4)} />
+        <Emblem name="video-game" size={1.6 * disc} />
+        {isWide && <Text y={30 * Math.sign(y - cy)} text={`file ${number}`} hue="good" size={17} />}
       </At>
     </>
   );

@@ -8,6 +8,8 @@ export interface Delivery {
   readonly says: string;
   readonly chunk: number;
   readonly contents: string;
+  /** What the learner reads after making the right choice. */
+  readonly lesson: string;
 }
 
 /** Returns a four-digit hash. Real hashes are far longer, so that no one can find two chunks with the same one. */
@@ -24,17 +26,48 @@ export const isGenuine = ({ chunk, contents }: Delivery): boolean =>
   hashOf(contents) === publishedHashOf(chunk);
 
 export const DELIVERIES: readonly Delivery[] = [
-  { sender: "Bob", says: "Here’s\nchunk 6!", chunk: 6, contents: "maps" },
-  { sender: "Carol", says: "From your\nbest friend!", chunk: 7, contents: "virus" },
-  { sender: "Stranger", says: "Psst. Want\nchunk 7?", chunk: 7, contents: "music" },
-  { sender: "Dave", says: "Chunk 8,\nI think.", chunk: 8, contents: "maps" },
+  {
+    sender: "Bob",
+    says: "Here’s\nchunk 6!",
+    chunk: 6,
+    contents: "maps",
+    lesson: "Right, the hashes matched.",
+  },
+  {
+    sender: "Carol",
+    says: "From your\nbest friend!",
+    chunk: 7,
+    contents: "virus",
+    lesson: "Right, even friends get viruses.",
+  },
+  {
+    sender: "Stranger",
+    says: "Psst. Want\nchunk 7?",
+    chunk: 7,
+    contents: "music",
+    lesson: "Right, only the hash matters.",
+  },
+  {
+    sender: "Dave",
+    says: "Chunk 8,\nI think.",
+    chunk: 8,
+    contents: "maps",
+    lesson: "Right, that was really chunk 6.",
+  },
   {
     sender: "Stranger",
     says: `It’s ${publishedHashOf(8)}.\nTrust me!`,
     chunk: 8,
     contents: "spyware",
+    lesson: "Right, trust your own math.",
   },
-  { sender: "Carol", says: "Give me\nanother try?", chunk: 8, contents: "rules" },
+  {
+    sender: "Carol",
+    says: "Give me\nanother try?",
+    chunk: 8,
+    contents: "rules",
+    lesson: "Right, the hashes matched.",
+  },
 ];
 
 /** Returns how far the learner got. Each choice is whether to keep that delivery, and the first mistake ends the game. */
