@@ -269,17 +269,12 @@ export const lineup = historyMetric("lineup", (history, world) => ({
   title: "Slot 1 at each server",
 }));
 
-export interface Upkeep {
-  readonly topic: "snapshot" | "reconfiguration";
-}
+export const snapshot = fixedPicture("snapshot", {
+  name: "multi-paxos/snapshot",
+  title: "Two ways to catch up",
+});
 
-const upkeep = (topic: Upkeep["topic"], title: string) =>
-  figureMetric(topic, (): Illustration<Upkeep> => ({
-    type: "illustration",
-    name: "multi-paxos/upkeep",
-    title,
-    facts: { topic },
-  }));
-
-export const snapshot = upkeep("snapshot", "Two ways to catch up");
-export const reconfiguration = upkeep("reconfiguration", "Who votes on each slot?");
+export const reconfiguration = fixedPicture("reconfiguration", {
+  name: "multi-paxos/reconfiguration",
+  title: "When should D and E get a vote?",
+});

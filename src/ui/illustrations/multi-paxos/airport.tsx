@@ -21,8 +21,10 @@ import { Copies } from "./parts/Copies.tsx";
 import { Countdown } from "./parts/Countdown.tsx";
 import { Helper } from "./parts/Fair.tsx";
 import { inkOf, ROLE_HUES, VERDICT_HUES } from "./parts/hues.ts";
+import { entriesOf } from "./parts/labels.ts";
 import { describeLogs, winnersIn } from "./parts/logs.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
+import { NewBooking } from "./parts/NewBooking.tsx";
 import { Quorums } from "./parts/Quorums.tsx";
 import { ClusterSize, MOST_SERVERS } from "./parts/Sizes.tsx";
 import { Remark } from "./parts/Remark.tsx";
@@ -127,7 +129,7 @@ function Row({
           width={serverWidth}
           height={hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6))}
           hue={ROLE_HUES[state]}
-          isLeader={leads && !isCrowded}
+          isLeader={leads && isWide && !isCrowded}
         >
           {hasRemarks && <ServerFace state={state} y={isHidden ? 0 : -8} />}
           {!isWide && !isCrowded && (isHidden || promised === 0) && (
@@ -147,8 +149,12 @@ function Row({
           )}
         </Machine>
       )}
-      {leads && isCrowded && (
-        <Crown x={server + (isFlat ? 22 : 4)} y={(isFlat ? 16 : 10) - pitch / 2} size={24} />
+      {leads && (isCrowded || (!isWide && !isForChild)) && (
+        <Crown
+          x={server + (isFlat ? 22 : 4)}
+          y={(isFlat ? 16 : isCrowded ? 10 : 14) - pitch / 2}
+          size={24}
+        />
       )}
       <At opacity={role === "down" ? 0.55 : 1}>
         <At x={left} y={bag / 2 - 3}>
@@ -167,7 +173,7 @@ function Row({
           />
         )}
         {bags.slice(skipped, skipped + slots).map((one, i) => (
-          <At key={first + i} x={left + (i + 0.5) * span} y={-4}>
+          <At key={i} x={left + (i + 0.5) * span} y={-4}>
             {isHidden ? (
               <Mark kind="unknown" />
             ) : one ? (
@@ -229,6 +235,19 @@ function unsettled(messages: readonly Traveler[], { desks, isLab }: Airport): re
     return fate !== "flying" && desks.some(({ id, applied }) => id === proposer && applied >= slot);
   });
   return messages.filter(({ fate }, i) => i > end || fate === "flying");
+}
+
+/** Returns the lost messages to a server, except for slots whose next copy is on its way and would pass behind them. */
+function lossesAt(id: string, messages: readonly Traveler[]): readonly Traveler[] {
+  const slots = messages
+    .filter(({ fate }) => fate === "flying")
+    .flatMap((one) => entriesOf(one).map(({ slot }) => slot));
+  return messages.filter(
+    (one) =>
+      one.to === id &&
+      one.fate === "lost" &&
+      entriesOf(one).every(({ slot }) => !slots.includes(slot)),
+  );
 }
 
 function Picture(props: PictureProps<Airport>) {
@@ -351,10 +370,13 @@ function Picture(props: PictureProps<Airport>) {
                 />
               ),
           )}
-      {!isLab && viewer === null && winnersIn(facts)[0] === null && (
-        <Copies {...{ desks, left, slots, span, yOf }} messages={internal} />
-      )}
-      {!isLab && isWide && !isCrowded && (
+      {!isLab &&
+        viewer === null &&
+        winnersIn(facts)[0] === null &&
+        facts.verdicts[0] !== "two values" && (
+          <Copies {...{ desks, left, slots, span, yOf }} messages={internal} />
+        )}
+      {!isLab && isWide && !isCrowded && deciding === null && (
         <Requests
           messages={news}
           wayOf={(client, id) => [
@@ -369,11 +391,7 @@ function Picture(props: PictureProps<Airport>) {
             desk={desk}
             layout={layout}
             winners={winnersIn(facts)}
-            losses={
-              isLab || desk.role === "down"
-                ? []
-                : messages.filter(({ to, fate }) => to === desk.id && fate === "lost")
-            }
+            losses={isLab || desk.role === "down" ? [] : lossesAt(desk.id, messages)}
             isHidden={viewer !== null && desk.id !== viewer && !hasReported(desk.id)}
           />
           {layout.hasRemarks && desk.role !== "down" && (
@@ -394,6 +412,14 @@ function Picture(props: PictureProps<Airport>) {
           )}
         </At>
       ))}
+      {isWide && deciding !== null && (
+        <NewBooking
+          at={[left - 58, yOf(rowOf(deciding)) - 12]}
+          log={[left, yOf(rowOf(deciding)) - 42]}
+          span={span}
+          height={82}
+        />
+      )}
       <ClusterSize
         count={desks.length}
         x={server}

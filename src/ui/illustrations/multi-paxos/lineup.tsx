@@ -79,6 +79,54 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
   });
 }
 
+/** Outlines the servers whose promises the learner has, and the crashed ones, which could be holding anything. */
+function Reports({ facts: { desks }, width, height }: PictureProps<Airport>) {
+  const span = width / desks.length;
+  const heard = desks.filter(({ role }) => role !== "down").length;
+  const groups = [
+    { first: 0, size: heard, hue: "purple", text: "Your phase 1 quorum" },
+    { first: heard, size: desks.length - heard, hue: "gray", text: "No answer" },
+  ] as const;
+  return groups.map(({ first, size, hue, text }) => (
+    <At key={text} x={first * span}>
+      <rect
+        x={3}
+        y={0.37 * height}
+        width={size * span - 6}
+        height={0.62 * height}
+        rx={14}
+        strokeWidth={3}
+        strokeDasharray={first > 0 ? "8 8" : undefined}
+        fillOpacity={0.12}
+        style={{ fill: color(hue), stroke: color(hue) }}
+      />
+      <Text
+        x={(size * span) / 2}
+        y={0.952 * height}
+        text={text}
+        hue={hue}
+        size={width > 500 ? 17 : 13}
+      />
+    </At>
+  ));
+}
+
+/** Compares the running servers with each quorum, while the learner crashes them. */
+function Survivors({ facts: { desks, quorums }, width, height }: PictureProps<Airport>) {
+  const running = desks.filter(({ role }) => role !== "down").length;
+  return ["Phase 1 (to take over)", "Phase 2 (to book)"].map((name, i) => (
+    <Chip
+      key={name}
+      x={width * (0.75 - 0.5 * i)}
+      y={0.915 * height}
+      text={`${name}\nneeds ${quorums[i]}, has ${running}`}
+      hue={running < quorums[i]! ? "bad" : "good"}
+      look={running < quorums[i]! ? "open" : "soft"}
+      size={width > 500 ? 18 : 13}
+    />
+  ));
+}
+
 /** Names the passenger who is missing from each rival leader's seating chart. */
 function Missing({ facts: { desks }, width, height }: PictureProps<Airport>) {
   const leaders = desks.filter(({ role }) => role === "leader");
@@ -130,14 +178,22 @@ function Counter({ width, height }: PictureProps<Airport>) {
 
 function Picture(picture: PictureProps<Airport>) {
   const { facts, width, height, time, deciding } = picture;
-  const { you, isCutEitherWay } = useEnvironment();
+  const { you, isCutEitherWay, actionOn } = useEnvironment();
   const span = width / facts.desks.length;
   const isDisputed = you === null && facts.verdicts[0] === "two values";
+  // The count makes way for the quorums' bands once a booking or a takeover starts.
+  const isUntested =
+    you === null &&
+    facts.members.accepted.length === 0 &&
+    facts.desks.every(({ role }) => role !== "candidate") &&
+    facts.desks.some(({ id }) => actionOn({ type: "node", id }));
   const scale = width > 500 ? 1.45 : 1;
   return (
     <g>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       {you === null && <Bands {...picture} />}
+      {deciding !== null && <Reports {...picture} />}
+      {isUntested && <Survivors {...picture} />}
       {isDisputed && <Missing {...picture} />}
       {facts.desks.map((desk, i) => {
         const {

@@ -25,9 +25,8 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
   const isWide = width > 500;
   const [phase1, phase2] = quorums;
   const running = desks.filter(({ role }) => role !== "down");
-  const isStuck =
-    running.length <
-    (running.some(({ role }) => role === "leader") ? phase2 : Math.max(phase1, phase2));
+  const hasLeader = running.some(({ role }) => role === "leader");
+  const isStuck = running.length < (hasLeader ? phase2 : Math.max(phase1, phase2));
   const floor = height - 2 * ROW - 4;
   const middle = floor / 2 + 8;
   const [person, pitch] = isWide ? [70, 160] : [50, 63];
@@ -66,6 +65,8 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
       ))}
       {groups.map(({ name, size, first, hue }, row) => {
         const isShort = running.length < size;
+        const shortage =
+          row === 1 && hasLeader ? `not needed now` : `needs ${size}, has ${running.length}`;
         return (
           <At key={name} y={floor + (row + 0.5) * ROW}>
             <Text x={edgeOf(0) - 8} anchor="end" text={name} hue={hue} size={isWide ? 16 : 13} />
@@ -82,7 +83,7 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
             <Text
               x={edgeOf(row === 0 ? 0 : desks.length) + (row === 0 ? 11 : -11)}
               anchor={row === 0 ? "start" : "end"}
-              text={isShort ? `needs ${size}, has ${running.length}` : `any ${size}`}
+              text={isShort ? shortage : `any ${size}`}
               size={isWide ? 16 : 13}
             />
           </At>

@@ -26,8 +26,8 @@ import { Chassis } from "./parts/Truck.tsx";
 /** The number of trucks on each of the two roads. */
 const PER_ROAD = TRIPS / 2;
 
-/** The shirt colors of the passengers who appear only here. */
-const HUES: Readonly<Record<string, Hue>> = { Eve: "purple", Cy: "green" };
+/** The shirt color of the passenger who appears only here. */
+const HUES: Readonly<Record<string, Hue>> = { Cy: "green" };
 
 /** Draws a phase 2 trip with a passenger's booking, or an empty phase 1 trip. */
 function Trip({ name, isLost }: { readonly name: string | null; readonly isLost: boolean }) {

@@ -2,6 +2,7 @@
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
 import {
   At,
+  Bubble,
   Clickable,
   EDGE,
   Emblem,
@@ -71,9 +72,9 @@ export function Terminal({
   height,
   time,
   isDisputed = false,
-  facts: { desks, isLab },
+  facts: { desks, verdicts, isLab },
 }: TerminalProps) {
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, isChallenge, you, nodeOf } = useEnvironment();
   // A crash takes no one off the plane, so the chart of a crashed server counts until another one catches up.
   const [newest] = desks.toSorted(
     (a, b) =>
@@ -102,12 +103,20 @@ export function Terminal({
     aboard.includes("c2") &&
     !!answer &&
     (!needsCheckIn || answer.note !== "confirmed");
+  // If the learner lets a second command win a slot, the passenger who had it protests.
+  const isRobbed = (id: string) =>
+    (isChallenge === true || you !== null) &&
+    verdicts[0] === "two values" &&
+    !isSeated(id) &&
+    !nodeOf(id)?.waitingSince &&
+    nodeOf(id)?.outcomes?.latest.note === "confirmed";
   const moodOf = (id: string) => {
     if (isDisputed) return "worried";
+    if (isRobbed(id)) return "sad";
     const since = nodeOf(id)?.waitingSince?.[0];
     if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";
     if (isOutdated(id)) return "neutral";
-    return isBumped(id) && !isForChild ? "sad" : undefined;
+    return isBumped(id) ? (isForChild ? "neutral" : "sad") : undefined;
   };
   const isWide = width > 500;
   const size = height - 22;
@@ -159,7 +168,17 @@ export function Terminal({
               time={time}
             />
           )}
-          {!isOutdated(id) && (
+          {isRobbed(id) && (
+            <Bubble
+              x={(0.5 - i) * 0.85 * size}
+              y={2}
+              side={i === 0 ? "right" : "left"}
+              text={"But it was\nconfirmed!"}
+              hue="bad"
+              size={isWide ? 15 : 13}
+            />
+          )}
+          {!isOutdated(id) && !isRobbed(id) && (
             <Speech
               id={id}
               x={(0.5 - i) * 0.85 * size}

@@ -6,8 +6,14 @@ const INKS: Readonly<Record<string, string>> = { Alice: "3", Bob: "4" };
 
 export const inkOf = (command: string): string => INKS[command] ?? command;
 
-export const commandHue = (command: string): Hue =>
-  command === "no-op" ? "gray" : hueOf(inkOf(command));
+/** These commands have fixed colors. */
+const HUES: Readonly<Record<string, Hue>> = {
+  "no-op": "gray",
+  "add D, E": "orange",
+  Eve: "purple",
+};
+
+export const commandHue = (command: string): Hue => HUES[command] ?? hueOf(inkOf(command));
 
 export const ROLE_HUES = {
   leader: "orange",
