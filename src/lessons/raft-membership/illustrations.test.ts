@@ -21,6 +21,13 @@ test("a joint configuration is counted against both lists", () => {
   ]);
 });
 
+test("a committed booking isn’t counted again after its holders crash", () => {
+  expect(factsAt("8-toy", 1.1).councils).toMatchObject([
+    { subject: "can answer", backers: ["n3"] },
+  ]);
+  expect(factsAt("8-toy", 0.9).councils).toMatchObject([{ subject: "stored Rome" }]);
+});
+
 test("a dead voter keeps its seat", () => {
   expect(factsAt("4-a-dead-server", 5.1).councils).toMatchObject([
     { voters: ["n1", "n2", "n3", "n4"], backers: ["n1", "n3"] },

@@ -89,27 +89,29 @@ function subjectOf(command: Command): string | null {
 
 /** Counts a server's votes until its first follower replies, and from then on the copies of its latest entry. */
 function councilsOf(node: NodeState, world: World): Council[] {
-  const running = runningIn(world);
   const reachable = serversOf(world).filter(
     (peer) => raftOf(peer) && (peer === node || !world.network.link(node.index, peer.index)?.cut),
   );
-  const { id, log, members, granted, matchIndex } = raftOf(node)!;
+  const { id, log, members, granted, matchIndex, commitIndex } = raftOf(node)!;
   const position = log.entries.findLastIndex(({ command }) => subjectOf(command) !== null);
   const entry = log.entries[position];
   const isVoting =
     node.stateName === "leader"
-      ? Object.values(matchIndex).every((index) => index === 0)
+      ? Object.values(matchIndex).every((matched) => matched === 0)
       : node.stateName === "candidate";
+  const index = log.baseIndex + position + 1;
+  const holders = serversOf(world).filter((peer) => termAt(logIn(peer), index) === entry?.term);
+  // A crash doesn't undo a commit, so from then on the count is of the voters that could store the next entry.
+  const isSettled = index <= commitIndex && holders.some((peer) => !raftOf(peer));
   const backers = isVoting
     ? granted
-    : running
-        .filter((peer) => termAt(peer.log, log.baseIndex + position + 1) === entry?.term)
-        .map((peer) => peer.id);
+    : (isSettled ? reachable : holders.filter(raftOf)).map(({ spec }) => spec.id);
+  const deed = isSettled ? "can answer" : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`;
   return listsOf(members).map((voters, i, { length }) => ({
     owner: id,
     age: length === 1 ? null : i === 0 ? "old" : "new",
     voters,
-    subject: isVoting ? `voted for ${id}` : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`,
+    subject: isVoting ? `voted for ${id}` : deed,
     backers: voters.filter((voter) => backers.includes(voter)),
     isBlocked:
       reachable.filter(({ spec }) => voters.includes(spec.id)).length < majority(voters.length),
@@ -337,5 +339,9 @@ export const illustrations = [
   phases,
   fork,
   fixedPicture("hasty", { name: "raft-membership/hasty", title: "Why catch up first?" }),
+  fixedPicture("comeback", {
+    name: "raft-membership/comeback",
+    title: "How many copies stop a comeback?",
+  }),
   fixedPicture("heckler", { name: "raft-membership/heckler", title: "With no defense" }),
 ];

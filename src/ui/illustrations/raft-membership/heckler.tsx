@@ -3,10 +3,12 @@ import { useState } from "react";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Crown,
   Emblem,
   ExampleTag,
+  Person,
   SCENERY,
   Text,
   useEnvironment,
@@ -55,7 +57,7 @@ function afterTimeout(cluster: Cluster, candidate: string): Cluster {
   }
   const asked = cluster.ownTerm + 1;
   if (asked <= term) {
-    const news = `n3 asks in term ${asked}, which isn’t higher than the voters’ term. Not yet!`;
+    const news = `n3 asks in term ${asked}, but the voters are already there. Its next try will go higher.`;
     return { ...cluster, candidate, news, ownTerm: term };
   }
   return {
@@ -99,6 +101,19 @@ function Picture({ width, height }: PictureProps<null>) {
         look={isSolved ? "solid" : "open"}
         size={text + 1}
       />
+      {width > 500 && (
+        <At x={0.42 * width} y={header / 2 + 7}>
+          <Person id="c1" size={header + 4} mood={leader === null ? "sad" : "happy"} />
+          <Bubble
+            x={30}
+            y={-4}
+            side="right"
+            text={leader === null ? "I can’t book a show!" : "Bookings work."}
+            hue={leader === null ? "bad" : "good"}
+            size={16}
+          />
+        </At>
+      )}
       {candidate === REMOVED && (
         <>
           {VOTERS.map((id) => (

@@ -35,6 +35,7 @@ const [HEIGHT, AXIS] = [330, 268];
 const REIGNS = [
   {
     name: "old list",
+    symbol: "C_old",
     phases: ["old", "joint"],
     voters: ["n1", "n2", "n3"],
     from: 0.02,
@@ -42,6 +43,7 @@ const REIGNS = [
   },
   {
     name: "new list",
+    symbol: "C_new",
     phases: ["switching", "done"],
     voters: ["n3", "n4", "n5"],
     from: MILESTONES[2][1],
@@ -87,8 +89,9 @@ function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Ph
       {[-17, 17].map((x) => (
         <Emblem key={x} name="locked" x={width / 2 + x} y={120} size={38} />
       ))}
+      <Text x={width / 2} y={74} text="C_old,new" size={14} weight={500} />
       <Text x={width / 2} y={188} text={"both lists\nneeded"} size={16} />
-      {REIGNS.map(({ name, phases, voters, from, to }) => (
+      {REIGNS.map(({ name, symbol, phases, voters, from, to }) => (
         <g key={name}>
           <Panel
             x={from * width}
@@ -98,7 +101,8 @@ function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Ph
             hue={hueOfList(voters)}
           />
           <At x={((from + to) / 2) * width} y={120}>
-            <Text y={-62} text={name} size={24} hue={hueOfList(voters)} />
+            <Text y={-72} text={name} size={24} hue={hueOfList(voters)} />
+            <Text y={-46} text={symbol} size={14} weight={500} />
             <Crew
               voters={voters}
               width={(to - from) * width}

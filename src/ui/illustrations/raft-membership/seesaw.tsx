@@ -77,12 +77,12 @@ function Picture(props: PictureProps<Assembly>) {
         />
       )}
       {council && (
-        <At x={0.27 * width} y={height - 4.2 * text}>
+        <At x={0.27 * width} y={height - (setting ? 3.2 : 4.2) * text}>
           <Text
             text={`${countOf(council)} ${isForChild ? "say yes" : council.subject}`}
             size={1.1 * text}
           />
-          <Verdict council={council} facts={facts} y={2 * text} size={text + 2} />
+          <Verdict council={council} facts={facts} y={1.8 * text} size={text + 2} />
         </At>
       )}
       {setting && (

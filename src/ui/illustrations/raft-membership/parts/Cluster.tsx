@@ -6,6 +6,7 @@ import { Banner } from "../../raft-replication/parts/Skyline.tsx";
 import type { Detail } from "./Holdings.tsx";
 import { withRegret } from "./loss.ts";
 import { Messages } from "./Messages.tsx";
+import { Prices } from "./Prices.tsx";
 import { remarkOf } from "./reactions.ts";
 import { Row } from "./Row.tsx";
 
@@ -25,7 +26,7 @@ interface ClusterProps extends PictureProps<Assembly> {
 
 export function Cluster({ detail, size, ...props }: ClusterProps) {
   const { facts, width, deciding } = props;
-  const { isLab, you } = useEnvironment();
+  const { isLab, isPlanning, you } = useEnvironment();
   const isWide = width > 500;
   const [banner, top] = isWide ? [88, 166] : [64, 112];
   const ids = facts.members.map(({ id }) => id);
@@ -67,12 +68,16 @@ export function Cluster({ detail, size, ...props }: ClusterProps) {
         />
       )}
       <Row facts={facts} width={width} top={top} size={size} detail={detail} deciding={deciding} />
-      <Messages
-        {...props}
-        top={top - 0.12 * size}
-        hasLabels={(isWide || cuts === null) && linked.length === 0}
-        fallback={!isLab && linked.length === 0 && remarks}
-      />
+      {isPlanning ? (
+        <Prices ids={ids} width={width} y={top - 0.55 * size} />
+      ) : (
+        <Messages
+          {...props}
+          top={top - 0.12 * size}
+          hasLabels={(isWide || cuts === null) && linked.length === 0}
+          fallback={!isLab && linked.length === 0 && remarks}
+        />
+      )}
       {linked.map((id, i) => (
         <Link
           key={id}

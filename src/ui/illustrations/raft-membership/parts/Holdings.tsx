@@ -69,7 +69,7 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
         lists.map((voters, i) => (
           <At key={i} y={i * pitch}>
             <Explained
-              as="Configuration: this server’s list of voters, dashed until it’s known to be committed"
+              as="Configuration: this server’s list of voters, in the server’s color. It’s dashed until known to be committed."
               forChild="List: who this friend thinks is on the team"
             >
               <List voters={voters} width={isWide ? 106 : 60} isCommitted={isListCommitted} />

@@ -137,11 +137,13 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
             </Explained>
           )}
         </At>
-        <Text
-          y={0.735 * size}
-          text={showsTerm ? `${name} ${size > 70 ? "· term " : "t"}${term}` : name}
-          size={Math.max(13, size * (showsTerm ? 0.16 : isForChild ? 0.2 : 0.27))}
-        />
+        <Explained as={showsTerm && size <= 70 && "Term: the number after the t"}>
+          <Text
+            y={0.735 * size}
+            text={showsTerm ? `${name} ${size > 70 ? "· term " : "t"}${term}` : name}
+            size={Math.max(13, size * (showsTerm ? 0.16 : isForChild ? 0.2 : 0.27))}
+          />
+        </Explained>
       </Clickable>
       {role === "leader" && (
         <At y={-0.11 * size}>

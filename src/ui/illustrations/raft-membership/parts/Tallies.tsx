@@ -36,6 +36,17 @@ export function Verdict({ council, facts, isBare, prefix = "", ...place }: Verdi
   return isBare ? <Text {...words} /> : <Chip {...words} look={problem ? "open" : "solid"} />;
 }
 
+type Notch = readonly [left: number, right: number];
+
+/** Returns a rounded strip whose top edge dips under the servers that aren't on the list. */
+function outlineOf(left: number, width: number, height: number, notches: readonly Notch[]): string {
+  const dips = notches.map(
+    ([from, to]) =>
+      `H${from - 8} q8 0 8 8 V${0.42 * height - 8} q0 8 8 8 H${to - 8} q8 0 8 -8 V8 q0 -8 8 -8`,
+  );
+  return `M${left} 10 q0 -10 10 -10 ${dips.join(" ")} H${left + width - 10} q10 0 10 10 V${height - 10} q0 10 -10 10 H${left + 10} q-10 0 -10 -10 Z`;
+}
+
 interface TalliesProps {
   readonly facts: Assembly;
   readonly width: number;
@@ -64,14 +75,17 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
     const hue = hueOfList(council.voters);
     const deed = isRoomy ? ` ${isForChild ? "say yes" : council.subject}` : "";
     const words = `${titleOf(council)}: ${countOf(council)}${deed} · `;
+    const notches = xs
+      .toSorted((a, b) => a - b)
+      .flatMap((x, k, sorted): Notch[] => {
+        const next = sorted[k + 1] ?? x;
+        return next - x > 1.5 * pitch ? [[x + pitch / 2 - 6, next - pitch / 2 + 6]] : [];
+      });
     const fit = span < 500 ? Math.min(size, 15) : size;
     return (
       <At key={`${council.owner} ${council.age === "old"}`} y={top + i * room}>
-        <rect
-          x={middle - span / 2}
-          width={span}
-          height={room - 3}
-          rx={10}
+        <path
+          d={outlineOf(middle - span / 2, span, room - 3, notches)}
           strokeWidth={2}
           style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
         />
