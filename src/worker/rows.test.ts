@@ -17,6 +17,12 @@ function labelOf(outcome: Outcome, answered?: boolean): string {
   } as unknown as TraceEvent).label;
 }
 
+test("a request's row names its operation", () => {
+  const data = { op: 1, operation: { f: "order" } };
+  const call = { id: 1, time: 3, type: "call", node: "c1", peer: null, message: 0, cause: 0, data };
+  expect(new Rows(chatterLesson()).row(call as TraceEvent).operation).toBe("order");
+});
+
 test("refused, unanswered, and unknown outcomes have different labels", () => {
   expect(labelOf("fail", true)).toBe("write x 1 refused");
   expect(labelOf("fail", false)).toBe("write x 1 unanswered");

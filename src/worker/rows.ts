@@ -36,6 +36,7 @@ type RowDescription = Pick<TraceRow, "label" | "eli5" | "expert" | "weight"> &
       | "at"
       | "of"
       | "stateName"
+      | "operation"
       | "outcome"
       | "op"
       | "service"

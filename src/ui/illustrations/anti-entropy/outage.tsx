@@ -54,7 +54,7 @@ function Picture({ facts: { names }, width, height }: PictureProps<Outage>) {
   const forks = LEVELS.flatMap((level) =>
     indexesAt(level).map((index) => {
       const verdict = hasRun ? verdictAt(picks, level, index) : null;
-      return { level, index, verdict, isSkipped: hasRun && verdict === null };
+      return { level, index, verdict, isSkipped: hasRun && verdict === null } as const;
     }),
   );
   const place = (level: number, index: number) => ({

@@ -249,7 +249,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isRobbed={isRobbed}
               isWorried={!isLab && isImpatient(screen, time)}
               isDeleted={
-                isTrusting && !isKept(screen.photo, isChallenge) && screen.outcome === "ok"
+                isTrusting && !isKept(screen.photo, isChallenge === true) && screen.outcome === "ok"
               }
               size={phone}
               isLab={isLab}

@@ -208,7 +208,7 @@ export function Worker({
 
 interface WebsiteProps {
   /** The job that the broker rejected, which the website keeps for another try. */
-  readonly held: Parcel | undefined;
+  readonly held?: Parcel | undefined;
   readonly id: string;
   readonly isWide: boolean;
   /** Whether the broker just rejected its job. */

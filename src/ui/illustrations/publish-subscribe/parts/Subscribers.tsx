@@ -265,6 +265,7 @@ export function CustomerHead({
 }: {
   readonly name: string;
   readonly x?: number;
+  readonly y?: number;
   readonly size: number;
   readonly mood: Mood;
 }) {
