@@ -149,3 +149,15 @@ test("a click on a handle's track moves the handle there", async ({ page }) => {
   await page.mouse.click(x + 2, y + height / 2 + 5);
   await expect(handle).toHaveAttribute("aria-valuetext", "1");
 });
+
+test("after a click in the picture, Space plays the run instead of clicking again", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  await page.goto("./#/session-guarantees?scene=4.exercise");
+  await page.locator('#stage [data-subject^="node"][role=button]').first().click();
+  await expect(page.locator("#stage :focus")).toHaveCount(0);
+  const { time } = await lab.state();
+  await page.keyboard.press("Space");
+  await expect.poll(async () => (await lab.state()).time).toBeGreaterThan(time);
+});

@@ -31,7 +31,9 @@ export function Clickable({ subject, children, ...area }: ClickableProps) {
     tabIndex: 0,
     "aria-label": action.label,
     className: styles.clickable,
-    onClick(event: MouseEvent<Element>): void {
+    onClick(event: MouseEvent<SVGGElement>): void {
+      // After a mouse click, Space should play the run rather than repeat the click.
+      if (event.detail > 0) event.currentTarget.blur();
       // A message can be inside its link's area.
       event.stopPropagation();
       action.run(centerOf(event));
