@@ -129,7 +129,7 @@ function Picture({ width, height }: PictureProps<null>) {
         const distance = radius + 0.6 * head + (width > 500 ? 24 : 14);
         const [x, y] = placeOf(seat, distance);
         // The name is next to the chef along the ring, on the lower side, away from the hat.
-        const [nameX, nameY] = placeOf(seat + (seat < SLOTS / 2 ? 0.62 : -0.62), distance);
+        const [nameX, nameY] = placeOf(seat + (seat < SLOTS / 2 ? 0.55 : -0.55), distance);
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
