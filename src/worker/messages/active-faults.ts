@@ -48,7 +48,7 @@ export function activeFaults(
     ...nodesThatAre("other", "slow", ({ slow }) => slow > 0),
     ...nodesThatAre(
       "other",
-      eli5 ? "looking at the wrong time" : "on an inaccurate clock",
+      eli5 ? "looking at the wrong time" : "using an inaccurate clock",
       ({ clock }) =>
         clock.rate !== 1_000_000 ||
         (clock.local !== clock.since && !(clocksStartSkewed && clock.since === 0)),
