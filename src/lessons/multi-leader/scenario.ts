@@ -122,7 +122,7 @@ function namesOf(ids: readonly string[]) {
       "Last write wins": "Later card wins",
       concurrent: "crossed",
       "Each has a write that the other lacks": "The postcards crossed in the mail",
-      "Each leader’s trip (its other row isn’t shown)": "One line from each house’s calendar",
+      "Where are we going? (1 of 2 rows shown)": "One line from each house’s calendar",
       dropped: "erased",
       Merged: "Together",
       Concurrent: "They crossed",

@@ -167,7 +167,7 @@ export const busyOcean: typeof ocean = {
       .map(({ id }) => id);
     return {
       ...figure,
-      title: "Each leader’s trip (its other row isn’t shown)",
+      title: "Where are we going? (1 of 2 rows shown)",
       facts: { ...figure.facts, targets: Object.fromEntries(targets), offTopic },
     };
   },
@@ -186,6 +186,14 @@ export const rivals = figureMetric("rivals", (): Illustration<object> => ({
   type: "illustration",
   name: "multi-leader/rivals",
   title: "One write and its nine rivals",
+  facts: {},
+}));
+
+/** An example of a uniqueness constraint, which the simulated leaders don’t check. */
+export const lastSeat = figureMetric("last-seat", (): Illustration<object> => ({
+  type: "illustration",
+  name: "multi-leader/last-seat",
+  title: "Who gets the last seat?",
   facts: {},
 }));
 

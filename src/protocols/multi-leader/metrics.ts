@@ -23,7 +23,15 @@ import type { logEvents } from "./text.ts";
 import { leaderIndex, writeRateOf } from "./machine.ts";
 import { versions } from "./close-ups.ts";
 import { discards } from "./discards.ts";
-import { busyOcean, ocean, rivals, topologies, transform, vacation } from "./illustrations.ts";
+import {
+  busyOcean,
+  ocean,
+  lastSeat,
+  rivals,
+  topologies,
+  transform,
+  vacation,
+} from "./illustrations.ts";
 import { undoneRemovals } from "./undone-removals.ts";
 import { leaders } from "./invariants.ts";
 import { EMPTY, loadKey, rowAt, withRow, type Table, type Write } from "./rows.ts";
@@ -254,6 +262,7 @@ export const metrics = [
   undoneRemovals,
   topologies,
   rivals,
+  lastSeat,
   transform,
   vacation,
   discards,

@@ -34,7 +34,7 @@ const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.24], [0.47, 0.47], [0.82, 
 type Move = number | "impossible" | null;
 
 function verdictOf(move: Move, isWon: boolean, stranded: readonly number[]): string {
-  if (move === null) return "Crash one leader to keep Oslo from the rest.";
+  if (move === null) return "Crash one leader so that no one else gets Oslo.";
   if (move === "impossible")
     return isWon ? "Right! West has its own link to everyone." : "It can! Who relays West’s write?";
   if (isWon) return `Blocked! Everything went through ${LEADERS[move]}.`;
@@ -76,6 +76,7 @@ function Picture({ width, height }: PictureProps<object>) {
         const [from, to] = link;
         const isTwoWay = topology.links.some(([a, b]) => a === to && b === from);
         const isUsed = used.includes(link);
+        if (used.some(([a, b]) => a === to && b === from)) return null;
         return isTwoWay && !isUsed ? (
           from < to && (
             <polyline
@@ -96,6 +97,14 @@ function Picture({ width, height }: PictureProps<object>) {
           />
         );
       })}
+      {topology.name === "Ring" && crashed === null && (
+        <Chip
+          x={(width > 500 ? 0.26 : 0.185) * width}
+          y={0.235 * height}
+          text={"West has seen it,\nso it stops here"}
+          size={width > 500 ? 15 : 13}
+        />
+      )}
       {LEADERS.map((name, i) => {
         const [isDown, isStranded] = [i === crashed, stranded.includes(i)];
         const island = (

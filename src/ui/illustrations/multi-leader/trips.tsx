@@ -28,7 +28,7 @@ const AFTERGLOW = 5 * SECOND;
 /** The distance between two dots in the row of writes. */
 const DOT = 6.6;
 
-/** Draws a dot for each write in one second, in a row that the learner can lengthen. */
+/** Draws a dot for each write in one second, in a row that the learner can lengthen. Faint dots show how far it can go. */
 function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
   const most = useEnvironment().dialFor("set load")?.stops.at(-1);
   if (!most) return null;
@@ -36,8 +36,14 @@ function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
   return (
     <>
       <Panel x={-8} y={-13} width={362} height={26} />
-      {Array.from({ length: count }, (_, i) => (
-        <circle key={i} cx={DOT * i} r={3} style={{ fill: color("blue") }} />
+      {Array.from({ length: Math.round(leaders * most) }, (_, i) => (
+        <circle
+          key={i}
+          cx={DOT * i}
+          r={3}
+          opacity={i < count ? 1 : 0.25}
+          style={{ fill: color("blue") }}
+        />
       ))}
       <Text x={348} anchor="end" text={`Writes per leader: ${load}`} size={13} weight={500} />
       <Handle setting="set load" at={(rate) => [DOT * leaders * rate + 6, 0]} isBare />

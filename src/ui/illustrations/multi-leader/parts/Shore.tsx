@@ -167,6 +167,7 @@ const STAMPS = {
 } as const;
 
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
+  contested: "Undecided: this write is one of two siblings, so someone has to choose",
   replaced: "Replaced: the leader knew about this write, so the app can warn its owner",
   lost: "Lost: this write was dropped, and no one will warn its owner",
 };
