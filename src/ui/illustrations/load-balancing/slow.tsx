@@ -13,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { LONG_LINE, Server } from "./parts/Checkout.tsx";
 import { Customer } from "./parts/Customer.tsx";
+import { Rope } from "./parts/Shopfront.tsx";
 
 function Picture({ facts: { counters }, width, height }: PictureProps<Store>) {
   const { isForChild } = useEnvironment();
@@ -26,17 +27,20 @@ function Picture({ facts: { counters }, width, height }: PictureProps<Store>) {
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isSwamped ? tint("bad") : SCENERY.sky }}
+        style={{ fill: isSwamped ? tint("bad") : SCENERY.paper }}
       />
       <Chip
         x={10}
         y={22}
         anchor="start"
         text={`${length} in ${id}’s line`}
-        hue={isSwamped ? "bad" : "good"}
+        hue={isSwamped ? "bad" : length > 2 ? "warning" : "good"}
         size={text}
       />
       <At y={height / 2}>
+        <At x={24} y={-0.1 * size}>
+          <Rope span={(front - 24) / 4} size={size} reach={front - 24 - step * line.length} />
+        </At>
         {line
           .map((name, i) => (
             <Customer

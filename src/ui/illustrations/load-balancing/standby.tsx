@@ -33,6 +33,11 @@ function Picture({ width, height }: PictureProps<null>) {
   const repair = { isDnsChanged: dns.value === 1, isAddressMoved: owner.value === 1 };
   const routes = CUSTOMERS.map(({ hasCachedAnswer }) => routeOf(hasCachedAnswer, repair));
   const isWon = routes.every(({ isServed }) => isServed);
+  const verdict = isWon
+    ? `${OLD_ADDRESS} floats to the standby, so everyone gets in.`
+    : repair.isDnsChanged
+      ? "Hana and Gus won’t ask DNS again for minutes."
+      : `Everyone goes to ${OLD_ADDRESS}, and no one answers.`;
   const isWide = width > 500;
   const [size, text] = isWide ? [92, 19] : [58, 13];
   const usherX = (isWide ? 0.72 : 0.7) * width;
@@ -95,6 +100,13 @@ function Picture({ width, height }: PictureProps<null>) {
         size={1.2 * text}
       />
       <Thumb dial={owner} at={(i) => [plateX, usherY(i) - 0.32 * size]} isBare />
+      <Text
+        x={width / 2}
+        y={shelf - 2.3 * text}
+        text={verdict}
+        hue={isWon ? "good" : "bad"}
+        size={text}
+      />
       <Panel x={6} y={shelf - 1.35 * text} width={width - 12} height={2.7 * text} />
       <Emblem name="blue-book" x={2 * text} y={shelf} size={2.1 * text} />
       <Text x={3.5 * text} y={shelf} anchor="start" text="DNS answers" size={text} />

@@ -67,7 +67,8 @@ function Sign({
   // Two failures take a server out, so a higher tally would only distract.
   const failed = fails > 0 && fails < 3 && (
     <Chip
-      x={0.6 * size}
+      x={22}
+      y={0.8 * size}
       anchor="start"
       text={`${fails} ${size > 30 ? `check${fails > 1 ? "s" : ""} ` : ""}missed`}
       hue="warning"
@@ -80,7 +81,7 @@ function Sign({
         <Explained as="Out of rotation: gets no new requests">
           <Chip text="out" hue="bad" look="solid" size={14} />
         </Explained>
-        {size > 30 && facts.hasChecks && failed}
+        {facts.hasChecks && failed}
       </>
     );
   if (count)
@@ -324,15 +325,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                   ? tint("bad", 0.18)
                   : counter.isOut
                     ? SCENERY.stone
-                    : isSampled(i)
-                      ? tint("blue", 0.22)
-                      : counter.length > 1 && !load && !deciding
-                        ? SCENERY.dawn
-                        : SCENERY.paper,
-              stroke: FAINT,
+                    : counter.length > 1 && !load && !deciding
+                      ? SCENERY.dawn
+                      : SCENERY.paper,
+              stroke: isSampled(i) ? color("blue") : FAINT,
+              strokeWidth: isSampled(i) ? 4 : 1,
             }}
           />
-          {isTall && (
+          {isTall && !isSampled(i) && (
             <At x={checkoutsX + 24} y={yOf(i) - 0.22 * size}>
               <Rope span={rope} size={size} reach={front - 24 - 46 * lengthOf(counter)} />
             </At>

@@ -60,14 +60,19 @@ function Sticky(props: Props) {
       />
       <Cheer when={isShared} />
       <Emblem name="cookie" {...place(0.12, 0.73)} size={0.45 * size} />
-      <Text {...place(0.12, 0.83)} text={`Cookie: ${isDown ? "s3" : "s2"}`} size={text} />
+      <Text
+        {...place(0.12, 0.86)}
+        text={`Cookie:\n${isShared ? "I’m Hana" : `use ${isDown ? "s3" : "s2"}`}`}
+        size={text}
+      />
       <Arrow from={at(0.2, 0.52)} to={at(0.29, 0.52)} hue="blue" width={5} />
       <At {...place(0.36, 0.52)}>
         <Usher size={size} />
+        <Chip y={0.5 * size + 0.8 * text} text="lb" hue="blue" look="solid" size={text} />
       </At>
       <Arrow
-        from={at(0.43, isDown ? 0.52 : 0.44)}
-        to={at(0.52, isDown ? 0.7 : 0.24)}
+        from={at(0.44, isDown ? 0.5 : 0.44)}
+        to={at(isDown ? 0.55 : 0.52, isDown ? 0.66 : 0.24)}
         hue="blue"
         width={5}
       />

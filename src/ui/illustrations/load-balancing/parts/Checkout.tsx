@@ -173,7 +173,8 @@ export function Checkout({
       : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
-    (front - Math.max(52, 0.84 * size)) / Math.max(1, line.length),
+    (front - (isBusy || line.length > 2 ? Math.max(52, 0.84 * size) : 0)) /
+      Math.max(1, line.length),
     height < 40 ? 0.7 * size : isBusy || line.length > 3 ? 42 : 52,
   );
   const hasNames = !isBusy && height > 52 && step >= 44;
