@@ -181,4 +181,9 @@ const indexOf = (id: string, title: string, isGlobal: boolean, destination: stri
 
 export const localIndexes = indexOf("local-indexes", "If each shard indexes its own rows", false);
 export const globalIndex = indexOf("global-index", "If each city has one list, on one shard", true);
-export const indexWrite = indexOf("index-write", "If package 420 moved to Lima", true, "Lima");
+export const indexWrite = indexOf(
+  "index-write",
+  "The panda is in Lima. Who needs to know?",
+  true,
+  "Lima",
+);

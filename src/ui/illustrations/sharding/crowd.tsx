@@ -151,7 +151,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
       {copy && facts.move && (
         <Chip
           x={xOf(copy.from) + (xOf(copy.to) - xOf(copy.from)) * copy.progress}
-          y={floor + 30}
+          y={chart > 0 ? height - 18 : floor + 30}
           text={facts.move.split(" ")[0]!}
           points={xOf(copy.to) > xOf(copy.from) ? "right" : "left"}
           hue={hueOfShard(copy.to)}

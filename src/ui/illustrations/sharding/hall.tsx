@@ -16,7 +16,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Awning, Booth, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
+import { Awning, Booth, Card, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
 
 /** A clerk dozes off below this fraction of a full load. */
 const IDLE = 0.2;
@@ -42,18 +42,13 @@ function Counters({
     const hue = hueOfShard(hasPanda ? "s2" : "s1");
     const box = { x: -0.4 * step, width: 0.8 * step };
     return (
-      <At
-        key={id}
-        x={step * ((i % columns) + 0.5)}
-        y={tall * Math.floor(i / columns)}
-        opacity={rows > 1 && !hasPanda ? 0.5 : 1}
-      >
+      <At key={id} x={step * ((i % columns) + 0.5)} y={tall * Math.floor(i / columns)}>
         <rect {...box} height={floor} style={{ fill: SURFACE }} />
         <rect
           {...box}
           y={floor - load * room}
           height={load * room}
-          style={{ fill: tint(hue, 0.45) }}
+          style={{ fill: tint(hue, rows > 1 && !hasPanda ? 0.7 : 0.45) }}
         />
         <rect
           {...box}
@@ -61,7 +56,9 @@ function Counters({
           strokeWidth={rows === 1 ? 2 : 1}
           style={{ fill: "none", stroke: EDGE }}
         />
-        <Awning width={0.88 * step} height={awning} hue={hue} />
+        <g opacity={rows > 1 && !hasPanda ? 0.35 : 1}>
+          <Awning width={0.88 * step} height={awning} hue={hue} />
+        </g>
         {hasPanda ? (
           <Explained
             as="Hot key: the panda’s row, which its fans line up to read"
@@ -126,6 +123,22 @@ function Line({
   ));
 }
 
+const PANDA = 420;
+
+/** Draws the panda's row under each of its salted keys, in rows of five from the origin. */
+function Copies({ count, step }: { readonly count: number; readonly step: number }) {
+  const { isForChild } = useEnvironment();
+  return Array.from({ length: count }, (_, salt) => (
+    <At key={salt} x={step * ((salt % 5) + 0.5)} y={0.66 * step * (Math.floor(salt / 5) + 0.5)}>
+      <Card width={step - 5} height={0.6 * step} hue="orange" />
+      {(step > 60 || isForChild) && (
+        <Emblem name="panda" y={isForChild ? 2 : -7} size={(isForChild ? 0.45 : 0.3) * step} />
+      )}
+      {!isForChild && <Text y={step > 60 ? 12 : 2} text={`${PANDA}+${salt}`} size={13} />}
+    </At>
+  ));
+}
+
 /** A line for a higher percentage of the reads leaves no room for the arithmetic. */
 const MAX_BESIDE_SUM = 30;
 
@@ -144,10 +157,13 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const step = (width - booth - 22) / COLUMNS;
   const rail = ROWS * step + 9;
   const { id, percent, hot } = facts.busiest;
-  const decimals = facts.shards.length > 10 ? 1 : 0;
+  const decimals = percent < 15 ? 1 : 0;
   const busiest = `${percent.toFixed(decimals)}%`;
   const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
-  const fans = `Panda fans: ${Math.round(hot)}%${holders.length > 1 ? " per copy" : ""}`;
+  const isSalted = holders.length > 1;
+  const worth = facts.worth === null ? null : formatWorth(facts.worth);
+  const hasSum = !isForChild && !isSalted && worth !== null && percent < MAX_BESIDE_SUM;
+  const fans = `Panda fans: ${Math.round(hot)}%${isSalted ? " per copy" : ""}`;
   const others = `others: ${Number(Math.max(0, percent - hot).toFixed(decimals))}%`;
   return (
     <>
@@ -185,16 +201,25 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
             </>
           )}
         </Booth>
-        {isWide && !isForChild && facts.worth !== null && percent < MAX_BESIDE_SUM && (
+        {isSalted && (
+          <At x={isWide ? 320 : 110} y={isWide ? 32 : 21}>
+            <Copies count={holders.length} step={isWide ? 76 : 51} />
+          </At>
+        )}
+        {!isWide && hasSum && (
+          <Text
+            x={width - 66}
+            y={46}
+            text={`100% ÷ ${busiest}\n≈ ${worth}`}
+            size={15}
+            hue="orange"
+          />
+        )}
+        {isWide && hasSum && (
           <At x={width - 150} y={62}>
             <Panel x={-136} y={-36} width={272} height={76} />
             <Text y={-17} text="All reads ÷ the busiest shard’s share" />
-            <Text
-              y={15}
-              text={`100% ÷ ${busiest} ≈ ${formatWorth(facts.worth)}`}
-              size={23}
-              hue="orange"
-            />
+            <Text y={15} text={`100% ÷ ${busiest} ≈ ${worth}`} size={23} hue="orange" />
           </At>
         )}
         <At x={booth + 14} y={20}>

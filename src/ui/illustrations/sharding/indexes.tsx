@@ -1,10 +1,14 @@
-/** The counters with their parts of a secondary index, and the lookups that a visitor's question needs. */
+/** The counters with their parts of a secondary index, and the lookups or writes that Alice needs. */
+import { useState } from "react";
 import type { Indexes } from "../../../protocols/sharding/depot.ts";
 import {
   Arrow,
   At,
   Bubble,
+  Chip,
   EDGE,
+  Emblem,
+  ExampleTag,
   Explained,
   Panel,
   Person,
@@ -13,46 +17,49 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
+import { afterWrites, changeAt, dinnerIn, MAX_WRITES, PANDA } from "./parts/index-writes.ts";
+import { Wail } from "./parts/Islands.tsx";
 
-const PANDA = "420";
 /** The opacity of the rows and lists that the request doesn't concern. */
 const QUIET = 0.62;
 
-/** Returns what the panda's move would change on a shard, if anything. */
-function changeAt(
-  { list, rows }: Indexes["counters"][number],
-  { city, destination }: Indexes,
-): string | undefined {
-  if (destination === null) return undefined;
-  if (list?.city === destination) return `add\n${PANDA}`;
-  if (list?.city === city) return `remove\n${PANDA}`;
-  return rows.some(({ key }) => key === PANDA) ? "edit\nrow" : undefined;
-}
+const searchedIn = ({ counters, city }: Indexes) =>
+  counters.filter(({ list }) => list?.city === city).map(({ id }) => id);
 
-const askedIn = (facts: Indexes) =>
-  facts.counters.filter((counter) => counter.list?.city === facts.city || changeAt(counter, facts));
-
-/** Returns the shards as they are once the panda's move, if there is one, has been written. */
-function afterMove({ counters, city, destination }: Indexes): Indexes["counters"] {
-  if (destination === null) return counters;
-  const keysOf = (list: { readonly city: string; readonly keys: readonly string[] }) =>
-    list.city === destination
-      ? [...list.keys, PANDA]
-      : list.keys.filter((key) => list.city !== city || key !== PANDA);
-  return counters.map(({ rows, list, ...counter }) => ({
-    ...counter,
-    rows: rows.map((row) => (row.key === PANDA ? { ...row, city: destination } : row)),
-    list: list && { ...list, keys: keysOf(list) },
-  }));
+/** Draws the panda, whose dinner depends on the writes that have landed. */
+function Diner({ facts, size }: { readonly facts: Indexes; readonly size: number }) {
+  const { text, isFed, isConsistent } = dinnerIn(facts);
+  return (
+    <>
+      <At scale={size / 15}>
+        <Emblem name="panda" size={40} />
+        {isFed ? <Emblem name="steaming-bowl" x={38} size={32} /> : <Wail />}
+      </At>
+      <Bubble
+        x={3.6 * size}
+        side="right"
+        text={text}
+        hue={isConsistent ? "good" : "bad"}
+        size={size}
+        max={7.6 * size}
+      />
+    </>
+  );
 }
 
 function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
-  const facts = { ...before, counters: afterMove(before) };
+  const [told, setTold] = useState<readonly string[]>([]);
+  const facts = { ...before, counters: afterWrites(before, told) };
+  const isWrite = facts.destination !== null;
+  const left = MAX_WRITES - told.length;
   const isWide = width > 500;
   const [track, booth] = [width / 4, 0.56 * height];
   const [inner, step, size] = isWide ? [track - 40, 36, 17] : [track - 16, 24, 13];
-  const asked = askedIn(facts);
+  // On a phone, the buttons are where the arrows would be.
+  const hasArrows = isWide || !isWrite;
+  const asked = isWrite ? told : searchedIn(facts);
   const isSought = (key: string, city: string) =>
     facts.destination ? key === PANDA : city === facts.city;
   return (
@@ -60,8 +67,8 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
       <Room width={width} height={height} floor={booth - 4} />
       {facts.counters.map((counter, i) => {
         const { id, rows, list } = counter;
-        const isAsked = asked.includes(counter);
-        const isListUsed = list && [facts.city, facts.destination].includes(list.city);
+        const isAsked = asked.includes(id);
+        const isListUsed = isWrite || list?.city === facts.city;
         return (
           <g key={id}>
             <Booth
@@ -81,6 +88,7 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
                     hue={isSought(key, city) ? "lime" : undefined}
                     size={size}
                   />
+                  {key === PANDA && isWide && <Emblem name="panda" x={10 - inner / 2} size={28} />}
                 </At>
               ))}
               {list && (
@@ -113,13 +121,34 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
                 </At>
               )}
             </Booth>
-            {isAsked && (
+            {isWrite && !isAsked && left > 0 && (
+              <At x={track * (i + 0.5) + (isWide ? 26 : 0)} y={booth + (isWide ? -24 : 38)}>
+                <Button
+                  label={`Tell ${"ABCD".charAt(i)}`}
+                  width={(isWide ? 4.6 : 4) * size}
+                  height={34}
+                  onPress={() => setTold([...told, id])}
+                >
+                  <Text text={`Tell ${id}`} hue="blue" size={size} />
+                </Button>
+              </At>
+            )}
+            {isAsked && !hasArrows && (
+              <Chip
+                x={track * (i + 0.5)}
+                y={booth + 38}
+                text={changeAt(counter, facts)}
+                hue={hueOfShard(id)}
+                size={size}
+              />
+            )}
+            {isAsked && hasArrows && (
               <Arrow
                 from={[width / 2 + (i - 1.5) * 14, 0.8 * height]}
                 to={[track * (i + 0.5), booth + 18]}
                 hue={hueOfShard(id)}
                 width={3.5}
-                label={changeAt(counter, facts)}
+                label={isWrite ? changeAt(counter, facts) : undefined}
                 labelAt={0.55}
               />
             )}
@@ -128,30 +157,44 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
       })}
       <Person
         id="c1"
-        mood={asked.length > 1 ? "worried" : "happy"}
-        x={width / 2}
+        mood={(isWrite ? dinnerIn(facts).isConsistent : asked.length === 1) ? "happy" : "worried"}
+        x={(hasArrows ? 0.5 : 0.59) * width}
         y={0.9 * height}
         size={0.17 * height}
       />
-      <Bubble
-        x={width / 2 + 30}
-        y={0.9 * height}
-        side="right"
-        text={
-          facts.destination ? `${PANDA} is in ${facts.destination}!` : `What’s in ${facts.city}?`
-        }
-        size={size}
-      />
-      <Text
-        x={width / 4}
-        y={0.9 * height}
-        text={
-          asked.length === 1
-            ? "1 lookup"
-            : `${asked.length} ${facts.destination ? "writes" : "lookups"}`
-        }
-        size={size + 5}
-      />
+      {isWrite ? (
+        <>
+          <At x={2.2 * size} y={0.9 * height}>
+            <Diner facts={facts} size={size} />
+          </At>
+          <At x={0.83 * width} y={0.85 * height}>
+            {left > 0 ? (
+              <Text text={`${left} write${left > 1 ? "s" : ""} left`} size={size + 3} />
+            ) : (
+              <Button label="Start over" width={7 * size} height={36} onPress={() => setTold([])}>
+                <Text text="Start over" hue="blue" size={size} />
+              </Button>
+            )}
+          </At>
+          <ExampleTag x={width - 6} y={height - 16} anchor="end" size={13} />
+        </>
+      ) : (
+        <>
+          <Bubble
+            x={width / 2 + 30}
+            y={0.9 * height}
+            side="right"
+            text={`What’s in ${facts.city}?`}
+            size={size}
+          />
+          <Text
+            x={width / 4}
+            y={0.9 * height}
+            text={`${asked.length} lookup${asked.length > 1 ? "s" : ""}`}
+            size={size + 5}
+          />
+        </>
+      )}
     </>
   );
 }
@@ -162,6 +205,8 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `${facts.destination ? "Moving the panda" : `Finding the packages in ${facts.city}`} needs ${askedIn(facts).length} of the shards.`,
+    facts.destination
+      ? `An example: the panda moved to ${facts.destination}. Choose ${MAX_WRITES} shards to update.`
+      : `Finding the packages in ${facts.city} needs ${searchedIn(facts).length} of the shards.`,
   Picture,
 } satisfies Drawing<Indexes>;

@@ -61,7 +61,7 @@ function Picture({ width, height }: PictureProps<null>) {
         anchor="start"
         text={
           isSolved
-            ? `Even! ${moved.length} of ${PARTITIONS.length} partitions moved.`
+            ? `Only ${moved.length} of ${PARTITIONS.length} moved${isWide ? ". Key mod N would move 16!" : ", not 16!"}`
             : `Goal: ${FAIR_SHARE} reads on every shard`
         }
         hue={isSolved ? "good" : "ink"}

@@ -109,6 +109,7 @@ function Picture({ width, height }: PictureProps<null>) {
           width={track - (isWide ? 12 : 2)}
           height={booth}
           mood={loads[i]! > MAX_ROWS ? "worried" : loads[i] ? "happy" : "asleep"}
+          hasFreeCorner={loads[i]! <= 2 * MAX_ROWS}
         >
           <Text
             y={0.7 * size}

@@ -192,7 +192,7 @@ export function Ranges({
       <Explained key={text} as={MEANINGS[standing][0]} forChild={MEANINGS[standing][1]}>
         <At y={step * (i + 0.5)}>
           {standing === "fenced" &&
-            [-1, 1].map((side) => (
+            (focus === undefined ? [1] : [-1, 1]).map((side) => (
               <Emblem key={side} name="construction" x={side * 3.7 * size} size={1.7 * size} />
             ))}
           <Chip

@@ -14,12 +14,10 @@ import {
 import { hueOfShard } from "./Booth.tsx";
 
 /** The options of the first two questions in final-challenge.md: where each shard's new keys start. */
-const CUTS = [
-  { id: "s4", keys: [25, 50, 75, 125] },
-  { id: "s3", keys: [25, 50, 125] },
-];
+const STARTS = [25, 50, 75, 125];
+const RECIPIENTS = ["s4", "s3"];
 /** The first key of each block, and then the end of the last one. Every option's key is among them. */
-const EDGES = [0, 25, 50, 75, 100, 125, 250, 420, 425, 430, 500];
+const EDGES = [0, 25, 50, 75, 125, 250, 420, 425, 430, 500];
 const STORM = [0, 25, 50, 75];
 const PANDAS = Array.from({ length: 10 }, (_, i) => 420 + i);
 
@@ -64,9 +62,10 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
           </At>
         );
       })}
-      {CUTS.map(({ id, keys }, i) => {
-        const xOf = (option: number) => step * EDGES.indexOf(keys[option]!);
+      {RECIPIENTS.map((id, i) => {
+        const xOf = (option: number) => step * EDGES.indexOf(STARTS[option]!);
         const x = xOf(plan?.[i] ?? 0);
+        const start = STARTS[plan?.[i] ?? 0]!;
         const y = i === 0 ? 12 : height - 12;
         return (
           <g key={id}>
@@ -79,7 +78,7 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
               x={x + 20}
               anchor="start"
               y={y}
-              text={`${id} starts at ${keys[plan?.[i] ?? 0]}`}
+              text={ownerOf(map, start) === id ? `${id} starts at ${start}` : `${id} gets nothing`}
               points="right"
               hue={hueOfShard(id)}
               look="solid"

@@ -27,7 +27,7 @@ export function verdictOn({ city, isSaved, dinner, isStranded }: Plight) {
 }
 
 /** Draws a wailing mouth and two fountains of tears over the panda's face, with an empty plate beside it. */
-function Wail() {
+export function Wail() {
   return (
     <>
       <Emblem name="fork-and-knife-with-plate" x={38} y={3} size={26} />
