@@ -36,7 +36,7 @@ export interface Readings extends Seen {
 }
 
 /** What A's two clocks said at each write. */
-export type Stopwatch = readonly { value: string; wall: Micros; monotonic: Micros }[];
+export type Stopwatch = readonly { value: string; at: Micros; wall: Micros; monotonic: Micros }[];
 
 /** Only the start of a run is drawn. */
 const MAX_ITEMS = 20;
@@ -107,7 +107,7 @@ export const readings = [
     title: "How long did Alice take to send her fix?",
     facts: writes.slice(0, 2).map(({ value, at, reading }) => {
       const clock = clocks.findLast(({ since }) => since <= at);
-      return { value, wall: reading, monotonic: clock ? readMonotonic(clock, at) : at };
+      return { value, at, wall: reading, monotonic: clock ? readMonotonic(clock, at) : at };
     }),
   })),
 ];

@@ -165,7 +165,7 @@ function toChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string 
 export const invariantInfo = {
   noLostUpdate: {
     id: "no-lost-update",
-    title: "No saved write loses to an older one",
+    title: "No write loses to one its client knew about",
     eli5: "If you see the old plan and then change it, the old plan never wins.",
     source: "Lamport 1978, happened-before; Kulkarni et al. 2014, Theorem 1",
   },

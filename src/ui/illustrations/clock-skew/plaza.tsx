@@ -14,7 +14,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Stamps } from "./parts/Boards.tsx";
-import { heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
+import { clockReachOf, heightOf, readout, Shop, SHOP, Trash } from "./parts/Shop.tsx";
 
 /** The top of the shops, the end of the sidewalk, a client's size, and how far clients and trash cans are off center. */
 const WIDE = { measures: SHOP.medium, top: 46, curb: 344, size: 56, aside: 76, writes: 3 };
@@ -27,7 +27,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Plaza>) 
   const ids = facts.shops.map(({ id }) => id);
   const xOf = (i: number) => (width * (2 * i + 1)) / 6;
   const ground = top + heightOf(measures);
-  const [wire, dial] = [top + measures.clock / 2 - 3, 2 * measures.digits + 4];
+  const [wire, dial] = [top + measures.clock / 2 - 3, clockReachOf(measures) + 4];
   const clientY = curb - size / 2 - 15;
   const trash = facts.shops.map(({ discarded }) => discarded);
   const traffic = { messages: messages.filter(({ label }) => label !== "Ack"), hasLabel: false };

@@ -7,7 +7,6 @@ import {
   Bubble,
   Chip,
   color,
-  Emblem,
   ExampleTag,
   FAINT,
   SCENERY,
@@ -21,6 +20,7 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { estimate, TENTH } from "./parts/estimate.ts";
+import { Face } from "./parts/Face.tsx";
 import { readingOf, readout } from "./parts/Shop.tsx";
 
 type Props = PictureProps<RoundTrip>;
@@ -56,7 +56,7 @@ function Picture(props: Props) {
   const { answered, received } = facts;
   const { nodeOf } = useEnvironment();
   const isWide = width > 500;
-  const [size, icon] = isWide ? [18, 76] : [13, 46];
+  const [size, icon] = isWide ? [18, 72] : [13, 46];
   const [upper, lower, board] = [0.22 * height, 0.56 * height, 0.76 * height];
   const [left, right] = [0.36 * width, 0.85 * width];
   const [chosen, setChosen] = useState<number | null>(null);
@@ -71,6 +71,7 @@ function Picture(props: Props) {
     messages.find((one) => one.from === from && one.to === to)?.progress ?? 0;
   const out = answered === null ? progressOf("n1", "n2") : 1;
   const back = received === null ? progressOf("n2", "n1") : 1;
+  const readingAt = (id: string) => readingOf(nodeOf(id)?.clock, time);
   const parties = [
     { id: "n2", hue: "ink", y: upper },
     { id: "n1", hue: "orange", y: lower },
@@ -82,16 +83,18 @@ function Picture(props: Props) {
       {parties.map(({ id, hue, y }) => (
         <At key={id} y={y}>
           <path d={`M${0.21 * width} 0 H${width - 12}`} strokeWidth={3} style={{ stroke: FAINT }} />
-          <Emblem name="convenience-store" x={0.12 * width} y={-8} size={icon} />
+          <Text x={0.11 * width} y={-icon / 2 - size} text={`Replica ${id}`} size={size} />
+          <At x={0.11 * width}>
+            <Face radius={icon / 2} reading={readingAt(id)} from={time} hue="orange" />
+          </At>
           <Chip
-            x={0.12 * width}
-            y={-icon / 2 - 4}
-            text={readout(readingOf(nodeOf(id)?.clock, time))}
+            x={0.11 * width}
+            y={icon / 2 + size}
+            text={readout(readingAt(id))}
             hue={hue}
             look="solid"
-            size={1.3 * size}
+            size={size}
           />
-          <Text x={0.12 * width} y={icon / 2 + 6} text={`Replica ${id}`} size={size} />
         </At>
       ))}
       {out > 0 && (
@@ -108,7 +111,7 @@ function Picture(props: Props) {
             <Chip
               x={(left + middle) / 2}
               y={(upper + lower) / 2}
-              text={readout(outward)}
+              text={`request\n${readout(outward)}`}
               hue="blue"
               size={size}
             />
@@ -146,7 +149,7 @@ function Picture(props: Props) {
           <Chip
             x={(middle + right) / 2}
             y={(upper + lower) / 2}
-            text={readout(2 * half - outward)}
+            text={`reply\n${readout(2 * half - outward)}`}
             hue="purple"
             size={size}
           />
@@ -171,6 +174,19 @@ function Picture(props: Props) {
             dial={createDial("The request’s delay", delays, [outward, setChosen], readout)}
             at={(delay) => [xOf(delay), upper]}
           />
+          {Math.abs(result.error) === half && (
+            <Text
+              x={result.error < 0 ? 0.76 * width : 0.47 * width}
+              y={upper - 2.4 * size}
+              text={
+                result.error < 0
+                  ? "Worst case, and\nA can’t tell!"
+                  : "That’s fast.\nTry the other way."
+              }
+              hue={result.error < 0 ? "good" : "warning"}
+              size={size}
+            />
+          )}
           <Cheer when={result.error === -half} />
         </>
       )}

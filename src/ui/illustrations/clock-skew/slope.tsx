@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  SURFACE,
   Text,
   useEnvironment,
   type Drawing,
@@ -86,10 +87,10 @@ function Axes(props: Props) {
   );
 }
 
-/** Returns a flagpole's height in ems. On a plateau, flags alternate between the sides so that they don't collide. */
+/** Returns a flagpole's height in ems. The exercise's four flags alternate between the sides so that they don't collide. */
 function riseOf({ topic }: Readings, index: number): number {
   if (index % 2 === 0) return 2.6;
-  return { stepping: 2.6, slewing: 4.8, plateau: -1.9, freeze: -1.9 }[topic];
+  return { stepping: 2.6, slewing: 4.8, plateau: 5.6, freeze: -1.9 }[topic];
 }
 
 function Flag({
@@ -105,7 +106,7 @@ function Flag({
   return (
     <>
       <path d={`M0 0 V${-rise}`} strokeWidth={3} style={{ stroke: color(hue) }} />
-      <circle r={size / 3} style={{ fill: color(hue) }} />
+      <circle r={size / 2.6} strokeWidth={2} style={{ fill: color(hue), stroke: SURFACE }} />
       <Chip
         y={-rise}
         text={`${write.value}${write.isLost ? " lost!" : ""}\n${write.stamp}`}
@@ -186,6 +187,14 @@ function Comparison(props: Props) {
           d={`M${place(typo.at, typo.reading).join(" ")} H${place(fix.at, 0)[0]} V${place(0, fix.reading)[1]}`}
           strokeWidth={2}
           style={{ fill: "none", stroke: color(hueOf(typo.value)) }}
+        />
+      )}
+      {fix && isLevel && (
+        <Text
+          x={place(2.15e6, 0)[0]}
+          y={place(0, fix.reading)[1] + 1.1 * size}
+          text="Time is stuck."
+          size={size}
         />
       )}
       <At x={0.81 * props.width} y={floor - 2.7 * size}>

@@ -4,25 +4,40 @@ import {
   At,
   Bubble,
   Chip,
-  Emblem,
+  EDGE,
   hueOf,
   SCENERY,
   Text,
+  tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { readout } from "./parts/Shop.tsx";
+import { Face } from "./parts/Face.tsx";
+import { readingOf, readout } from "./parts/Shop.tsx";
 
 const CLOCKS = [
-  { kind: "wall", name: "A’s wall clock", emblem: "alarm-clock" },
-  { kind: "monotonic", name: "A’s monotonic clock", emblem: "stopwatch" },
+  { kind: "wall", name: "A’s wall clock" },
+  { kind: "monotonic", name: "A’s monotonic clock" },
 ] as const;
+
+/** A wall clock's rim and a stopwatch's button, for a face with a radius of 100. */
+const RIM = "M-112 0 a112 112 0 1 0 224 0 a112 112 0 1 0 -224 0";
+const CROWN = "M-10 -95 v-14 h-14 v-14 h48 v14 h-14 v14 Z";
 
 const elapsed = ([first, second]: Stopwatch, kind: "wall" | "monotonic"): number =>
   first && second ? second[kind] - first[kind] : 0;
 
-function Picture({ facts, width, height }: PictureProps<Stopwatch>) {
+function Picture({ facts, width, height, time }: PictureProps<Stopwatch>) {
   const size = width > 500 ? 22 : 15;
+  const radius = (width > 500 ? 0.2 : 0.19) * height;
+  const clock = useEnvironment().nodeOf("n1")?.clock;
+  const [first, second] = facts;
+  // The hands run from the first write, and they stop at the second.
+  const now = second ?? {
+    wall: readingOf(clock, time),
+    monotonic: first ? first.monotonic + ((time - first.at) * (clock?.rate ?? 1e6)) / 1e6 : time,
+  };
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
@@ -32,18 +47,30 @@ function Picture({ facts, width, height }: PictureProps<Stopwatch>) {
         height={0.37 * height}
         style={{ fill: SCENERY.paper }}
       />
-      {CLOCKS.map(({ kind, name, emblem }, i) => {
-        const span = elapsed(facts, kind);
+      {CLOCKS.map(({ kind, name }, i) => {
+        const start = (first ?? now)[kind];
+        const span = now[kind] - start;
         return (
           <At key={kind} x={width * (0.26 + 0.48 * i)}>
-            <At y={0.45 * height} rotate={span < 0 ? -18 : 0}>
-              <Emblem name={emblem} size={0.4 * height} />
+            <At y={0.42 * height}>
+              <path
+                d={kind === "wall" ? RIM : CROWN}
+                transform={`scale(${radius / 100})`}
+                strokeWidth={4}
+                style={{ fill: tint(kind === "wall" ? "orange" : "blue", 0.6), stroke: EDGE }}
+              />
+              <Face
+                radius={radius}
+                reading={now[kind]}
+                from={start}
+                hue={span < 0 ? "bad" : "good"}
+              />
             </At>
             <Bubble
-              y={0.22 * height}
+              y={0.16 * height}
               text={span < 0 ? `Minus ${readout(-span)}!` : readout(span)}
               hue={span < 0 ? "bad" : "good"}
-              size={1.5 * size}
+              size={1.35 * size}
             />
             <Text y={0.7 * height} text={name} size={size} />
             {facts.map((write, row) => (

@@ -21,7 +21,16 @@ import {
 import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
 import { Errands } from "./parts/Errands.tsx";
 import { isFireSale, isGone, isTypo, typoReadBy } from "./parts/reactions.ts";
-import { heightOf, readingOf, readout, Shop, SHOP, stacked, Trash } from "./parts/Shop.tsx";
+import {
+  clockReachOf,
+  heightOf,
+  readingOf,
+  readout,
+  Shop,
+  SHOP,
+  stacked,
+  Trash,
+} from "./parts/Shop.tsx";
 import { Shopper } from "./parts/Shopper.tsx";
 import { useStoryTime } from "./parts/use-story-time.ts";
 
@@ -112,6 +121,16 @@ function Sidewalk(props: Props) {
     const messages = props.messages
       .filter(({ to, from }) => deciding === null || [to, from].includes(deciding))
       .filter(({ fate }) => !canSpeak || fate !== "arrived")
+      // A resent request would cover the copy that waits at a paused shop.
+      .filter(
+        (one, at, all) =>
+          one.fate !== "flying" ||
+          !all
+            .slice(0, at)
+            .some(
+              ({ label, to, fate }) => label === one.label && to === one.to && fate === "flying",
+            ),
+      )
       .map((one) => ({ ...one, label: roundTimes(one.label) }));
     return (
       <g key={id}>
@@ -172,7 +191,7 @@ function Skew(props: Props) {
   ];
   const skew = Math.round(Math.abs(a - b) / 1e5) / 10;
   if (skew === 0) return null;
-  const [reach, y] = [width / 2 - xs[0]! - 2 * measures.digits - 4, TOP + 9];
+  const [reach, y] = [width / 2 - xs[0]! - clockReachOf(measures) - 6, TOP + 9];
   return (
     <At x={width / 2} y={y}>
       {[-reach, reach].map((x) => (
@@ -320,7 +339,7 @@ function SkewWinder(props: Props) {
 /** Fills the gap between the shops of a low picture. A narrow one has room only for the client who is affected. */
 function Strip(props: Props) {
   const { facts, width, height, time, messages } = props;
-  const { xs, half, ground } = placesOf(props);
+  const { xs, half, ground, measures } = placesOf(props);
   const isWide = width >= 500;
   const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
   const loser = facts.writes.find(
@@ -342,8 +361,8 @@ function Strip(props: Props) {
       <Link
         a={a}
         b={b}
-        from={[xs[0]! + 42, 16]}
-        to={[xs[1]! - 42, 16]}
+        from={[xs[0]! + clockReachOf(measures) + 2, 16]}
+        to={[xs[1]! - clockReachOf(measures) - 2, 16]}
         messages={messages.flatMap((one) =>
           one.fate === "flying" && one.label !== "Ack" && one.value !== undefined
             ? [{ ...one, label: one.value }]

@@ -87,7 +87,7 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
             anchor="end"
             size={size}
             hue="gray"
-            text={(isNarrow ? ["true\ntime", "stamp"] : ["true time", "timestamp"])[i]!}
+            text={(isNarrow ? ["actual", "stamp"] : ["true time", "timestamp"])[i]!}
           />
           <path
             d={`M${left} ${y} H${right} ${notches.map((x) => `M${x} ${y - 4} v8`).join(" ")}`}
@@ -203,7 +203,7 @@ export function Counter({ facts, width, height }: BoardProps) {
       <Text
         x={width / 2}
         y={0.14 * height}
-        text={`${facts.shops[1]!.id} adds 1 to receive and 1 to send`}
+        text={`${facts.shops[1]!.id} adds 1 for each message in or out`}
         size={isNarrow ? 13 : 15}
         hue="gray"
       />

@@ -17,6 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { Face } from "./Face.tsx";
 import { useStoryTime } from "./use-story-time.ts";
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 2 };
@@ -32,6 +33,12 @@ export const SHOP = {
 type Measures = (typeof SHOP)[keyof typeof SHOP];
 
 export const heightOf = (m: Measures): number => m.clock + m.fascia + m.awning + m.window + m.sill;
+
+/** Returns the room that a clock's face takes next to its digits. The smallest shop has none to spare. */
+const faceRoomOf = (m: Measures): number => (m === SHOP.tiny ? 0 : m.clock);
+
+/** Returns how far a clock reaches from the center of its shop. */
+export const clockReachOf = (m: Measures): number => 2 * m.digits + faceRoomOf(m) / 2;
 
 type Clock = Readonly<Record<"local" | "since" | "rate", number>>;
 
@@ -150,7 +157,9 @@ export function Shop({
   const [half, height, eaves] = [m.width / 2, heightOf(m), m.clock + m.fascia];
   const [glass, stripe] = [eaves + m.awning, (m.width + 8) / STRIPES];
   const isDown = status === "crashed";
-  const dial = Math.max(4 * m.digits, measure(roundTimes(readout(reading)), m.digits, 800) + 10);
+  const face = faceRoomOf(m);
+  const dial =
+    face + Math.max(4 * m.digits, measure(roundTimes(readout(reading)), m.digits, 800) + 10);
   const name = isForChild || isSmall ? id : `Replica ${id}`;
   const size = isSmall ? 13 : 16;
   // A memory that the wall clock has passed no longer matters, unless the picture explains its counter.
@@ -171,7 +180,7 @@ export function Shop({
           y={m.clock}
           width={m.width}
           height={height - m.clock}
-          style={{ fill: isDown ? SCENERY.stone : SCENERY.wall }}
+          style={{ fill: status === "up" ? SCENERY.wall : SCENERY.stone }}
         />
 
         <rect
@@ -179,7 +188,7 @@ export function Shop({
           y={glass - 6}
           width={m.width - 12}
           height={m.window + 6}
-          style={{ fill: isHidden || isDown ? SCENERY.metal : SURFACE }}
+          style={{ fill: isHidden || status !== "up" ? SCENERY.metal : SURFACE }}
         />
         {Array.from({ length: STRIPES }, (_, i) => (
           <path
@@ -191,7 +200,7 @@ export function Shop({
         ))}
       </g>
       <Explained
-        as="Wall clock: what time this replica thinks it is (orange if it’s wrong)"
+        as="Wall clock: what time this replica thinks it is. An orange wedge is its error."
         forChild="Clock: it turns orange when it’s wrong"
       >
         <rect
@@ -202,7 +211,13 @@ export function Shop({
           {...OUTLINE}
           style={{ fill: shade(isWrong ? "orange" : "ink") }}
         />
+        {face > 0 && !isHidden && (
+          <g transform={`translate(${(face - dial) / 2 + 4} ${face / 2})`}>
+            <Face radius={face / 2 + 2} reading={reading} from={time} hue="orange" />
+          </g>
+        )}
         <Text
+          x={isHidden ? 0 : face / 2 + Math.sign(face) * 2}
           y={m.clock / 2}
           text={isHidden ? "?" : roundTimes(readout(reading))}
           size={m.digits}

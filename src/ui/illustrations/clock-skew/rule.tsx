@@ -1,0 +1,138 @@
+/** A puzzle: the learner sets B's wall clock and a message's time, so that the hybrid clock lands on each target. */
+import { useState } from "react";
+import {
+  At,
+  Chip,
+  color,
+  Emblem,
+  ExampleTag,
+  Mark,
+  SCENERY,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
+import { describeStamp, receive } from "./parts/receive.ts";
+
+const MEMORY = { seconds: 4, count: 2 };
+const MESSAGE_COUNT = 7;
+const TARGETS = ["5 s #0", "6 s #8", "4 s #3"];
+const SECONDS = [1, 2, 3, 4, 5, 6];
+const format = (seconds: number) => `${seconds} s`;
+
+function Picture({ width, height }: PictureProps<null>) {
+  const wall = useDial("B’s wall clock", SECONDS, 2, format);
+  const sent = useDial("The message’s time", SECONDS, 3, format);
+  const [hits, setHits] = useState(0);
+  const [attempt, setAttempt] = useState<{ setup: string; isHit: boolean } | null>(null);
+  const message = { seconds: sent.value, count: MESSAGE_COUNT };
+  const result = receive(wall.value, MEMORY, message);
+  const setup = `${wall.value} ${sent.value}`;
+  // The result stays hidden until the learner commits to it.
+  const delivered = attempt?.setup === setup ? attempt : null;
+  const isSolved = hits === TARGETS.length;
+  const isWide = width > 500;
+  const [size, left, right] = isWide ? [20, 190, width - 130] : [13, 84, width - 86];
+  const [bar, board] = [0.11 * height, 0.68 * height];
+  const xOf = (seconds: number) => left + ((right - left) * seconds) / SECONDS.at(-1)!;
+  const rows = [
+    { name: "Wall clock", emblem: "alarm-clock", hue: "orange", dial: wall, stamp: null },
+    { name: "Memory", emblem: "brain", hue: "blue", dial: null, stamp: MEMORY },
+    { name: "Message", emblem: "envelope", hue: "purple", dial: sent, stamp: message },
+  ] as const;
+
+  function deliver(): void {
+    if (delivered) return;
+    const isHit = describeStamp(result) === TARGETS[hits];
+    setAttempt({ setup, isHit: isHit || isSolved });
+    if (isHit) setHits(hits + 1);
+  }
+
+  return (
+    <>
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect y={board} width={width} height={height - board} style={{ fill: SCENERY.paper }} />
+      <Text x={left - 12} y={0.09 * height} anchor="end" text="Targets" size={size} />
+      {TARGETS.map((text, i) => (
+        <At key={text} x={left + ((width - left) * (i + 0.4)) / 3} y={0.09 * height}>
+          <Chip
+            text={text}
+            size={1.25 * size}
+            hue={i < hits ? "good" : i === hits ? "ink" : "gray"}
+            look={i === hits ? "solid" : i < hits ? "soft" : "open"}
+          />
+          {i < hits && <Mark kind="check" x={3.3 * size} y={-size} size={1.2 * size} />}
+        </At>
+      ))}
+      {rows.map(({ name, emblem, hue, dial, stamp }, i) => {
+        const seconds = stamp?.seconds ?? wall.value;
+        const y = (0.27 + 0.155 * i) * height;
+        const isFaded = delivered !== null && seconds < result.seconds;
+        return (
+          <g key={name}>
+            {isWide && <Emblem name={emblem} x={40} y={y} size={46} />}
+            <Text x={left - 12} y={y} anchor="end" text={name} size={size} />
+            <rect
+              x={left}
+              y={y - bar / 2}
+              width={xOf(seconds) - left}
+              height={bar}
+              rx={8}
+              strokeWidth={2}
+              style={{ fill: tint(hue, isFaded ? 0.12 : 0.6), stroke: color(hue) }}
+            />
+            <Text
+              x={xOf(seconds) + 20}
+              y={y}
+              anchor="start"
+              text={stamp ? describeStamp(stamp) : format(seconds)}
+              size={1.2 * size}
+              hue={hue}
+              weight={800}
+            />
+            {dial && <Thumb dial={dial} at={(value) => [xOf(value), y]} isBare />}
+          </g>
+        );
+      })}
+      <At x={0.22 * width} y={0.77 * height}>
+        <Button label="Deliver it" width={8.5 * size} height={isWide ? 52 : 42} onPress={deliver}>
+          <Text text="Deliver it" size={1.2 * size} hue="blue" weight={800} />
+        </Button>
+      </At>
+      <Chip
+        x={0.67 * width}
+        y={0.77 * height}
+        text={delivered ? `B gets ${describeStamp(result)}` : "B gets…"}
+        size={1.4 * size}
+        hue={delivered ? (delivered.isHit ? "good" : "bad") : "gray"}
+        look={delivered ? "solid" : "open"}
+      />
+      <Text
+        x={width / 2}
+        y={0.88 * height}
+        text={delivered ? result.reason : promptOf(hits)}
+        size={isWide ? 19 : 13}
+      />
+      <ExampleTag x={width - 6} y={height - 13} anchor="end" size={13} />
+      <Cheer when={isSolved} />
+    </>
+  );
+}
+
+const promptOf = (hits: number): string =>
+  hits < TARGETS.length ? `Can you make B get ${TARGETS[hits]}?` : "You hit all three targets!";
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    `B remembers ${describeStamp(MEMORY)}, and a message has the counter #${MESSAGE_COUNT}. Set B’s wall clock and the message’s time so that B gets these timestamps in turn: ${TARGETS.join(", ")}.`,
+  Picture,
+} satisfies Drawing<null>;
