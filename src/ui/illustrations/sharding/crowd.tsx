@@ -68,7 +68,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
         const isSwamped = !isPlanning && percent >= SWAMPED;
         const mood = isSwamped
           ? "sad"
-          : percent > 40
+          : percent > 40 && !isPlanning
             ? "worried"
             : percent === 0
               ? "asleep"
