@@ -146,6 +146,12 @@ test("a click on a handle's track moves the handle there", async ({ page }) => {
   const handle = page.locator('[data-setting="set bulkhead-size"]');
   await expect(handle).toHaveAttribute("aria-valuetext", "No limit");
   const { x, y, height } = (await handle.locator("polyline").boundingBox())!;
+  // A canceled drag that ends on the track isn't a click.
+  await dragWithMouse(page, await thumbOf(page, "set bulkhead-size"), { x: x + 2, y });
+  await page.keyboard.press("Escape");
+  await page.mouse.up();
+  await expect(handle).toHaveAttribute("aria-valuetext", "No limit");
+
   await page.mouse.click(x + 2, y + height / 2 + 5);
   await expect(handle).toHaveAttribute("aria-valuetext", "1");
 });

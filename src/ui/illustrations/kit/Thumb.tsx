@@ -102,6 +102,8 @@ export function Thumb({ dial, setting, at, isBare }: ThumbProps) {
   function onPointerDown(event: PointerEvent<SVGGElement>): void {
     if (event.button !== 0) return;
     event.stopPropagation();
+    // Otherwise, the release would count as a click on whatever part of the picture is under the pointer.
+    event.currentTarget.setPointerCapture(event.pointerId);
     const toWindow = event.currentTarget.getScreenCTM()!;
     const thumb = new DOMPoint(x, y).matrixTransform(toWindow);
     const grip = { x: event.clientX - thumb.x, y: event.clientY - thumb.y };
