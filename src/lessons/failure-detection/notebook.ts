@@ -60,7 +60,21 @@ const worstCase = (kind: WorstCase["kind"], title: string) =>
     facts: { kind },
   }));
 
+/** The club's climbers in the order of their circle, and the one who fell. */
+export interface News {
+  readonly climbers: readonly NodeId[];
+  readonly fallen: NodeId;
+}
+
+const news = figureMetric("news", (): Illustration<News> => ({
+  type: "illustration",
+  name: "failure-detection/news",
+  title: "Arrows are pings, and orange ones share the news",
+  facts: { climbers: [1, 3, 4, 5, 6, 2, 7, 8, 9, 10].map((i) => `n${i}`), fallen: "n2" },
+}));
+
 export const examples = [
+  news,
   notebookOf("notebook", "How many heartbeats has each climber sent?", false),
   notebookOf("stuck", "Amy’s list, with a 5 s timeout", true),
   worstCase("synchronous", "Synchronous: no message takes more than 2 s"),

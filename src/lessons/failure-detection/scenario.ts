@@ -9,6 +9,7 @@ import {
   odds,
   piles,
   suspicion,
+  tuning,
 } from "../../protocols/failure-detection/club.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/failure-detection/text.ts";
@@ -127,6 +128,7 @@ export const scenario = lesson({
     piles,
     gaps,
     suspicion,
+    tuning,
     club,
     climbers,
   ],

@@ -102,7 +102,12 @@ const [MAX_PEERS, MAX_GAPS] = [2, 30];
 /** When each peer's latest heartbeats arrived. */
 type Heard = Readonly<Record<NodeId, readonly Micros[]>>;
 
-const gapsOf = (id: string, title: string, thresholds: readonly number[] | null) => {
+const gapsOf = (
+  id: string,
+  title: string,
+  thresholds: readonly number[] | null,
+  name = "failure-detection/gaps",
+) => {
   const detectors = (thresholds ?? []).map((threshold) => phi(threshold));
   return defineChecks().defineMetric<Heard>({
     id,
@@ -130,11 +135,17 @@ const gapsOf = (id: string, title: string, thresholds: readonly number[] | null)
           levels: detectors.map((detector) => detector(watch.sample)),
         };
       });
-      return { type: "illustration", name: "failure-detection/gaps", title, facts: { peers } };
+      return { type: "illustration", name, title, facts: { peers } };
     },
   });
 };
 
 export const piles = gapsOf("piles", "Each block is one gap between heartbeats", null);
 export const gaps = gapsOf("gaps", "Each block is one gap between heartbeats", []);
-export const suspicion = gapsOf("suspicion", "How rare is a silence this long?", [1, 2, 3]);
+export const tuning = gapsOf(
+  "tuning",
+  "The latest 30 gaps on each link",
+  null,
+  "failure-detection/tuning",
+);
+export const suspicion = gapsOf("suspicion", "How many gaps last at least this long?", [1, 2, 3]);

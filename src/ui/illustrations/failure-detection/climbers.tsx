@@ -24,8 +24,8 @@ const WIDE = {
   size: 84,
   font: 16,
   spots: [
-    { at: [100, 290], watches: [40, 386], rescue: [90, 170] },
     { at: [620, 290], watches: [550, 386], rescue: [630, 170] },
+    { at: [100, 290], watches: [40, 386], rescue: [90, 170] },
     { at: [360, 72], watches: [456, 44], rescue: [220, 44] },
   ],
 } as const;
@@ -33,8 +33,8 @@ const NARROW = {
   size: 50,
   font: 13,
   spots: [
-    { at: [64, 208], watches: [20, 279], rescue: [52, 126] },
     { at: [306, 208], watches: [240, 279], rescue: [318, 126] },
+    { at: [64, 208], watches: [20, 279], rescue: [52, 126] },
     { at: [178, 48], watches: [240, 26], rescue: [84, 26] },
   ],
 } as const;

@@ -26,7 +26,7 @@ const MAX_CUTS = 3;
 function verdictOn({ answered }: Probe, cutsLeft: number): { text: string; hue: Hue } {
   const [route] = answered;
   if (!route) return { text: "Fooled! It took a cut on every route.", hue: "good" };
-  if (cutsLeft === MAX_CUTS) return { text: "Click the scissors to cut a link.", hue: "blue" };
+  if (cutsLeft === MAX_CUTS) return { text: "Pick a link to cut.", hue: "blue" };
   if (cutsLeft === 0) return { text: "An ack still gets back. Undo a cut.", hue: "bad" };
   const helpers = answered.map(([, helper]) => helper).join(" and ");
   return route.length === 2

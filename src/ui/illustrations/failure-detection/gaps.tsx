@@ -18,12 +18,11 @@ import {
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { BIN, LONGEST, Pile } from "./parts/Pile.tsx";
 import { phiOf, rarityOf } from "./parts/rarity.ts";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
-/** The longest gap on the axis, and the width of one pile of bricks, in µs. */
-const [LONGEST, BIN] = [3.6e6, 0.1e6];
-const SAMPLES = 144;
+const SAMPLES = 288;
 
 /** How much time the row of heartbeats covers, in µs. */
 const RECENT = 8.5e6;
@@ -87,10 +86,6 @@ function Row({
       const gap = start + (i * (LONGEST - start)) / SAMPLES;
       return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
     });
-  const bins = gaps.map((gap) => Math.round(gap / BIN));
-  const below = bins.map((bin, i) => bins.slice(0, i).filter((other) => other === bin).length);
-  const brick = xOf(BIN) - left;
-  const rise = Math.min(0.85 * brick, (ceiling - 22) / Math.max(1, ...below));
   const alarm = timeout === null ? width : xOf(timeout);
   const isTall = height > 300;
   const isProbed = levels.length > 0;
@@ -156,23 +151,12 @@ function Row({
           />
         </Explained>
       )}
-      {bins.map((bin, i) => (
-        <Explained
-          key={i}
-          as="Past gap: the time between two heartbeats, stacked by length"
-          forChild="Block: one quiet time between two knocks"
-        >
-          <rect
-            x={xOf(bin * BIN) - brick / 2}
-            y={ground - (below[i]! + 1) * rise}
-            width={brick}
-            height={rise}
-            rx={2}
-            strokeWidth={Math.min(1, rise / 4)}
-            style={{ fill: color("purple"), stroke: SURFACE }}
-          />
-        </Explained>
-      ))}
+      <Pile
+        gaps={gaps}
+        xOf={xOf}
+        ground={ground}
+        room={timeout === null ? ceiling - 22 : 0.8 * ceiling}
+      />
       {timeout !== null && (
         <At
           x={(alarm + width) / 2}

@@ -66,7 +66,8 @@ function stateOf({ facts, time, deciding }: Props) {
 
 function placesOf({ facts, width, height }: Props) {
   const isStrip = height < 250;
-  const ground = height - (isStrip ? 76 : width < 500 ? 102 : facts.timeouts ? 168 : 128);
+  const [narrow, wide] = facts.timeouts ? [118, 168] : [102, 128];
+  const ground = height - (isStrip ? 76 : width < 500 ? narrow : wide);
   const size = isStrip ? 56 : width < 500 ? 64 : 104;
   const margin = isStrip ? 48 : 0.9 * size;
   return {
@@ -74,7 +75,7 @@ function placesOf({ facts, width, height }: Props) {
     ground,
     size,
     margin,
-    y: ground - size / 2 - (isStrip ? 14 : 30),
+    y: ground - size / 2 - (isStrip ? 20 : 30),
     font: size > 100 ? 17 : 13,
   };
 }
@@ -119,7 +120,7 @@ function Bo(props: Props) {
         </At>
       ) : (
         <>
-          <At y={hasFallen ? 0.14 * size : 0} rotate={hasFallen ? -78 : 0}>
+          <At y={hasFallen && !isStrip ? 0.14 * size : 0} rotate={hasFallen ? -78 : 0}>
             <Character id={BO} mood={mood} size={size} />
           </At>
           {hasDaydream && <Daydream size={size} />}
@@ -143,7 +144,7 @@ function Bo(props: Props) {
       )}
       {remark && <Bubble x={-8} y={-size / 2 - 2} text={remark} size={font} />}
       <Chip
-        y={size / 2 + (isStrip ? 2 : 12)}
+        y={size / 2 + (isStrip ? 8 : 12)}
         text={status === "up" || isBlind ? BO : `${BO}: ${problem}`}
         hue={status === "crashed" && !isBlind && !isForChild ? "bad" : "gray"}
         size={font}
@@ -172,7 +173,7 @@ function Amy(props: Props) {
   return (
     <At x={width - margin} y={y}>
       <Character id={AMY} mood={mood} size={size} />
-      <Chip y={size / 2 + (isStrip ? 2 : 12)} text={you === AMY ? "You" : AMY} size={font} />
+      <Chip y={size / 2 + (isStrip ? 8 : 12)} text={you === AMY ? "You" : AMY} size={font} />
       {!isStrip && !isBlind && (
         <Bubble
           y={-size / 2 - 4}

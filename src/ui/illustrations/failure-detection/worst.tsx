@@ -114,7 +114,11 @@ function Backdrop({
               <Climber
                 id={y === bo ? "n2" : "n1"}
                 size={width / 9}
-                mood={hue === "good" ? "happy" : "worried"}
+                mood={
+                  hue === "good" || (y === bo && props.facts.kind !== "rescue")
+                    ? "happy"
+                    : "worried"
+                }
               />
             </At>
             <Text y={width / 18 + font} text={y === bo ? "n2" : "n1"} size={font} />
@@ -136,6 +140,11 @@ function verdictOn(timeout: number, gap: number): { verdict: string; hue: Hue } 
   return { verdict: "Just right!\ntimeout = interval + longest delay", hue: "good" };
 }
 
+function tauntAt(timeout: number): string {
+  const taunt = timeout === TIMEOUTS.at(-1) ? "Wait a year if you like." : `Only ${timeout} s?`;
+  return `“${taunt} I can go slower!”\nFalse alarm: −$5,000`;
+}
+
 /** The first heartbeat takes no time, and the second is as slow as the network's limit allows. */
 function Duel(props: Props) {
   const [timeout, setTimeoutTo] = useState(props.facts.kind === "synchronous" ? 2 : SAFE);
@@ -143,7 +152,11 @@ function Duel(props: Props) {
   const gap = props.facts.kind === "synchronous" ? SAFE : timeout + 0.7;
   return (
     <>
-      <Backdrop {...props} {...verdictOn(timeout, gap)} />
+      <Backdrop
+        {...props}
+        {...verdictOn(timeout, gap)}
+        {...(props.facts.kind === "asynchronous" && { verdict: tauntAt(timeout) })}
+      />
       <Span
         {...props}
         climber="bo"

@@ -18,7 +18,7 @@ import { Heart, Helicopter, MissingHeart, seconds } from "./Scenery.tsx";
 const AHEAD = 1e6;
 /** The height of the row of seconds, which a short timeline leaves out. */
 const AXIS = 16;
-/** The timeout that fills its row, in µs. */
+/** A timeout of this many µs fills its chart, unless the run has had a longer one. */
 const TALLEST = 5.5e6;
 /** The time between two heartbeats, in µs. */
 const PERIOD = 1e6;
@@ -79,14 +79,14 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const [left, size, row] = [
     isNarrow ? 80 : 96,
     isNarrow ? 13 : 15,
-    (height - axis - 8) / rows.length,
+    (height - axis - 8) / (timeouts ? 5 : 3),
   ];
   // A toy keeps the timeout on Bo's silence, even after it ends, so that the handle holds still.
   const stop = (isToy && facts.truth.find(({ state }) => state !== "up")?.from) || Infinity;
   const last = facts.beats.findLast(({ at, isLost }) => !isLost && at <= stop)?.at ?? 0;
   const second = (1e6 * (width - left - 10)) / shown;
   // A phone keeps enough time ahead for the timeout's label to fit beside the present.
-  const ahead = isNarrow ? (1e6 * (measure("timeout", 13) + 10)) / second : AHEAD;
+  const ahead = isNarrow && !timeouts ? (1e6 * (measure("timeout", 13) + 10)) / second : AHEAD;
   const from = isToy ? 0 : Math.max(0, time + ahead - shown);
   const xOf = (at: number) =>
     left + (width - left - 10) * Math.max(0, Math.min(1, (at - from) / shown));
@@ -97,6 +97,8 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   ).filter((tick) => tick % every === 0 && 1e6 * tick < from + shown - 3e5);
   const yOf = (i: number) => 4 + (i + 0.5) * row;
   const half = Math.min(13, row / 2 - 2);
+  const tallest = Math.max(TALLEST, ...(timeouts ?? []).map(({ state }) => state));
+  const heightOf = (timeout: number) => ((2 * row - 2) * timeout) / tallest;
   const band = (phases: readonly Phase<string>[], y: number) =>
     phases.map(({ from: start, state }, i) => {
       const [x, end] = [xOf(start), xOf(Math.max(start, phases[i + 1]?.from ?? time))];
@@ -161,7 +163,14 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {rows.map((text, i) => (
-        <Text key={text} x={left - 8} y={yOf(i)} anchor="end" text={text} size={size} />
+        <Text
+          key={text}
+          x={left - 8}
+          y={yOf(i === 3 ? 3.5 : i)}
+          anchor="end"
+          text={text}
+          size={size}
+        />
       ))}
       {ticks.map((tick) => (
         <At key={tick} x={xOf(1e6 * tick)} y={height - axis}>
@@ -214,13 +223,13 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           );
         })}
       {timeouts?.map(({ from: since, state }, i) => {
-        const tall = Math.min(row, 14 + ((row - 14) * state) / TALLEST);
+        const tall = heightOf(state);
         const until = Math.max(since, timeouts[i + 1]?.from ?? time);
         return (
           <rect
             key={i}
             x={xOf(since)}
-            y={yOf(3.5) - tall}
+            y={yOf(4.5) - tall}
             width={xOf(until) - xOf(since)}
             height={tall}
             shapeRendering="crispEdges"
@@ -239,7 +248,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             <Text
               key={tick}
               x={xOf(1e6 * tick)}
-              y={yOf(3.5) - 9}
+              y={yOf(4.5) - 9 - (heightOf(phase.state) < 18 ? heightOf(phase.state) : 0)}
               text={seconds(phase.state)}
               size={13}
             />
@@ -316,7 +325,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
                   : "Heart: a knock that Amy heard"
               }
             >
-              <Heart size={Math.min(1.6 * half, second)} isLost={isLost} />
+              <Heart size={Math.min(1.6 * half, 0.92 * second)} isLost={isLost} />
             </Explained>
           </At>
         ))}
