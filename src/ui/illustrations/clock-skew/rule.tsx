@@ -118,7 +118,7 @@ function Picture({ width, height }: PictureProps<null>) {
         text={delivered ? result.reason : promptOf(hits)}
         size={isWide ? 19 : 13}
       />
-      <ExampleTag x={width - 6} y={height - 13} anchor="end" size={13} />
+      <ExampleTag x={width - 8} y={height - 16} anchor="end" size={13} />
       <Cheer when={isSolved} />
     </>
   );

@@ -212,7 +212,7 @@ export function Shop({
           style={{ fill: shade(isWrong ? "orange" : "ink") }}
         />
         {face > 0 && !isHidden && (
-          <g transform={`translate(${(face - dial) / 2 + 4} ${face / 2})`}>
+          <g transform={`translate(${(face - dial) / 2 - 2} ${face / 2})`}>
             <Face radius={face / 2 + 2} reading={reading} from={time} hue="orange" />
           </g>
         )}
@@ -231,7 +231,7 @@ export function Shop({
           forChild="Rewind: someone turned this clock back"
         >
           <path
-            d={`M${dial / 2 + 6} ${m.clock / 2} l18 -13 v26 Z m18 0 l18 -13 v26 Z`}
+            d={`M${dial / 2 + 3} ${m.clock / 2} l12 -12 v24 Z m12 0 l12 -12 v24 Z`}
             style={{ fill: color("orange") }}
           />
         </Explained>
