@@ -78,6 +78,16 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Order 42",
   ],
   "clock-skew/round-trip": ["2.2", ["The request’s delay", "0.0 s"]],
+  "clock-skew/rule": [
+    "4.4",
+    ["B’s wall clock", "5 s"],
+    "Deliver it",
+    ["The message’s time", "6 s"],
+    "Deliver it",
+    ["B’s wall clock", "3 s"],
+    ["The message’s time", "2 s"],
+    "Deliver it",
+  ],
   "consistency-models/points": [
     "7.3",
     ["When Sun takes effect", "1.3 s"],
