@@ -148,6 +148,12 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Save offset",
   ],
   "failure-detection/notebook": ["4.3", ["Count 1", "Copy"]],
+  "failure-detection/tuning": [
+    "6.2",
+    "Give each link its own timeout",
+    ["Upper timeout", "1.2 s"],
+    ["Lower timeout", "2.4 s"],
+  ],
   "failure-detection/worst": ["3.1", ["Timeout", "3 s"]],
   "global-snapshot/closing": ["6.4", "Stay open", "Stay open", "Stay open", "Stay open", "Go home"],
   "global-snapshot/parts/CloseUp": [
