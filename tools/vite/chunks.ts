@@ -81,8 +81,8 @@ function groups(): Rolldown.CodeSplittingGroup[] {
       test: /\/illustrations\/raft-membership\/parts\/(Cluster|Tallies|Showtime|describe)\./,
     },
     {
-      name: "raft-logs",
-      test: /\/protocols\/raft\/(tour|postcard-view|progress|invariants\/log-safety)\.ts/,
+      name: "raft-lessons",
+      test: /\/protocols\/raft\/(client|election-parameters|lab|lesson|postcard-view|progress|selectors|tour|workload|invariants\/(elections|log-safety))\.ts/,
       includeDependenciesRecursively: false,
     },
     // The replication lessons use two or three of these small checks.
