@@ -119,7 +119,7 @@ function Picture({ width, height }: PictureProps<object>) {
         />
       )}
       <At x={width / 2} scale={scale}>
-        <Text y={26} text={`Round ${index + 1} of ${ROUNDS.length}`} size={14} />
+        <Chip y={26} text={`Round ${index + 1} of ${ROUNDS.length}`} size={14} />
         {picked === null && <Chip y={110} text={"Where are\nthe nuts\nat East?"} size={16} />}
         {isRight && <Chip y={200} text={explainShift(round)} hue="good" look="solid" size={14} />}
         {picked !== null && !isSolved && (
