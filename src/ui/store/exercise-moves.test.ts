@@ -85,6 +85,16 @@ test("a tool doesn't allow a timer that happens to have its name", () => {
   expect(moves.map(({ line }) => line)).toEqual(["pause n1"]);
 });
 
+test("a server offers the requests that name it first", () => {
+  const requests = [
+    { client: "c1", label: "Ask", line: "client c1 read x via n1" },
+    { client: "c1", label: "Remove", line: "client c1 remove n2 via n1" },
+  ];
+  const exercise = playing({ tools: ["client"], requests });
+  expect(movesOn("n1", exercise)).toEqual(["Ask: client c1 read x via n1"]);
+  expect(movesOn("n2", exercise)).toEqual(["Remove: client c1 remove n2 via n1"]);
+});
+
 test("a client offers its own requests", () => {
   const requests = ["c1", "c2"].map((client) => ({
     client,

@@ -71,11 +71,17 @@ function movesIn(run: Run, target: Target, playing: Playing): readonly MenuActio
   });
   // A link's first action applies to both of its directions.
   if (target.type === "link") return actions.slice(0, 1);
-  const isUp = target.type === "node" && run.nodes.get(target.id)?.status === "up";
-  const requests = (isUp ? (exercise.requests ?? []) : [])
-    .filter(({ client }) => client === target.id)
+  const requests = (exercise.requests ?? [])
+    .filter(({ client }) => run.nodes.get(client)?.status === "up")
+    .filter(({ client, line }) => [client, nodeNamedBy(line, run)].some((id) => id === target.id))
     .map(({ label, line }): MenuAction => ({ type: "send", label, line }));
   return [...requests, ...actions];
+}
+
+/** Returns the first node that a request names after its client, such as `n2` in `client c1 read x via n2`. */
+function nodeNamedBy(request: string, run: Run): string | undefined {
+  const [, , , ...operands] = request.split(" ");
+  return operands.find((word) => run.nodes.has(word));
 }
 
 /** Makes a target's only move after a click, and otherwise opens a menu of its moves. A target without any is selected. */

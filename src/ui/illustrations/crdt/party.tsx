@@ -24,6 +24,7 @@ import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Buyers } from "./parts/Buyers.tsx";
 import { Contents, hueOfReplica, isSame, Theme } from "./parts/Contents.tsx";
+import { Gaps } from "./parts/Gaps.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -273,6 +274,7 @@ function Exchange({
             ) : (
               <Contents copy={copy} {...inside} news={id === opened?.message.to ? news : []} />
             )}
+            <Gaps replica={replicas[i]!} width={inside.width} height={inside.height} />
           </Board>
           {held > 0 && (
             <Chip

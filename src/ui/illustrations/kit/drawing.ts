@@ -49,6 +49,8 @@ export type Subject =
   | { readonly type: "link"; readonly from: string; readonly to: string }
   | { readonly type: "message"; readonly id: number }
   | { readonly type: "choice"; readonly label: string }
+  /** One of an exercise's `requests`, as it's written there, such as `c1 read 20`. */
+  | { readonly type: "request"; readonly request: string }
   | LieSubject;
 
 /** What one node tells another about a topic. A click switches between the truth and this false claim. */

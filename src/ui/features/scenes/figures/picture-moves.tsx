@@ -37,12 +37,23 @@ function toggleLie(
   };
 }
 
-/** Returns what a click on a node, link, message, or lie does, or null if the exercise has no move for it. */
+/** Returns the action that sends a request, or null if the exercise doesn't offer it or is already solved. */
+function sendRequest(
+  request: string,
+  { lab, playing, isSolved }: Situation,
+): ReturnType<Environment["actionOn"]> {
+  const offered = playing.exercise.requests?.find(({ line }) => line === `client ${request}`);
+  if (!offered || isSolved) return null;
+  return { label: offered.label, run: () => void lab.interventions.tryIntervene(offered.line) };
+}
+
+/** Returns what a click on a node, link, message, lie, or request does, or null if the exercise has no move for it. */
 export function moveOn(
   subject: Exclude<Subject, { type: "choice" }>,
   situation: Situation,
 ): ReturnType<Environment["actionOn"]> {
   if (subject.type === "lie") return toggleLie(subject, situation);
+  if (subject.type === "request") return sendRequest(subject.request, situation);
   const { lab, run, playing, isSolved } = situation;
   const moves = movesFor(subject, run, playing);
   const [first] = moves;
