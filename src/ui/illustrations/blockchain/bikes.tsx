@@ -7,6 +7,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -28,7 +29,7 @@ function Picture({ facts: { rows }, width, height }: PictureProps<Risks>) {
   const [pitch, row] = [(width - left - 8) / 3, (height - top - 4) / rows.length];
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sand} />
       {rows[0]!.risks.map(({ confirmations }, k) => (
         <Text
           key={k}

@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Head,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -46,7 +47,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
   const yOf = (step: number) => height * (0.66 - 0.07 * step);
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={10} y={30} anchor="start" size={13} isStacked />
       <Chip
         x={width - 10}

@@ -14,6 +14,7 @@ import {
   Explained,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -94,14 +95,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const street = 0.69 * height;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={0.54 * height}
-        width={width}
-        height={0.46 * height}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={0.54 * height} width={width} height={0.46 * height} rx={12} fill={SCENERY.sand} />
       <Text
         x={14}
         y={0.085 * height}

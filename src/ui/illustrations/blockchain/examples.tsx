@@ -9,6 +9,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -33,14 +34,8 @@ type Area = Record<"width" | "height", number>;
 function Street({ width, height }: Area) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={0.7 * height}
-        width={width}
-        height={0.3 * height}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={0.7 * height} width={width} height={0.3 * height} rx={12} fill={SCENERY.sand} />
     </>
   );
 }

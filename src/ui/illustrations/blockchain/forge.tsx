@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -39,7 +40,7 @@ function Picture({ width, height }: PictureProps<null>) {
   }
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Person
         id="mallory"
         x={0.1 * width}

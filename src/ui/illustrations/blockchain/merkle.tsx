@@ -11,6 +11,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   shade,
   Text,
   tint,
@@ -71,14 +72,8 @@ function Picture({ facts: { payments, levels, edits }, width, height }: PictureP
   const placeOf = (index: number): number => xOf(levels.length - 1, index - 1);
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={0.68 * height}
-        width={width}
-        height={0.32 * height}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={0.68 * height} width={width} height={0.32 * height} rx={12} fill={SCENERY.sand} />
       <At x={left} y={18}>
         <Block
           width={0.96 * width - left}

@@ -7,6 +7,7 @@ import {
   Emblem,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -30,7 +31,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
   const shoulder = yOf(lead) - 0.6 * person;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {LEADS.map((step) => (
         <g key={step}>
           <rect

@@ -10,6 +10,7 @@ import {
   Handle,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -92,13 +93,13 @@ function Picture({ facts: { sold, lost, share }, width, height }: PictureProps<T
   ] as const;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={floor - 14}
         width={width}
         height={height - floor + 14}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        fill={SCENERY.sand}
       />
       <At x={width - 68 * scale} y={floor}>
         <Storefront scale={scale} />

@@ -20,6 +20,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   Token,
@@ -476,14 +477,8 @@ function Picture(picture: PictureProps<Town>) {
     messages.some(({ label, fate }) => fate === "flying" && label.startsWith("Blocks"));
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={street}
-        width={width}
-        height={height - street}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={street} width={width} height={height - street} rx={12} fill={SCENERY.sand} />
       {links && (
         <Cables links={links} xs={xs} y={height - (isWide ? 46 : 34)} sag={isWide ? 28 : 21} />
       )}

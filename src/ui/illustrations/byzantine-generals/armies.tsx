@@ -6,6 +6,7 @@ import {
   Chip,
   Crown,
   SCENERY,
+  Scenery,
   tint,
   useEnvironment,
   type Drawing,
@@ -30,13 +31,13 @@ function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
   const loyal = generals.filter(({ isTraitor }) => !isTraitor);
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isForChild ? tint("blue", 0.14) : SCENERY.grass }}
+        fill={isForChild ? tint("blue", 0.14) : SCENERY.grass}
       />
-      <rect width={width} height={row + 0.2 * person} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={row + 0.2 * person} rx={12} fill={SCENERY.sky} />
       <At x={60 * props} y={ground} scale={props}>
         <Village />
       </At>

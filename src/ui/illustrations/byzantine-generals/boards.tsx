@@ -8,6 +8,7 @@ import {
   EDGE,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -45,7 +46,7 @@ function Picture({
   const side = (right + width) / 2;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       {rows.map(({ id }, i) => (
         <rect
           key={id}

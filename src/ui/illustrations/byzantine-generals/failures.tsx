@@ -7,6 +7,7 @@ import {
   Emblem,
   Mark,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -26,12 +27,12 @@ function Picture({ facts: { lieutenants }, width, height }: PictureProps<Siege>)
     const hasHorns = i === 2;
     return (
       <At key={name} y={pitch * (i + 0.5)}>
-        <rect
+        <Scenery
           y={3 - pitch / 2}
           width={width}
           height={pitch - 6}
           rx={12}
-          style={{ fill: hasHorns ? SCENERY.dawn : SCENERY.sky }}
+          fill={hasHorns ? SCENERY.dawn : SCENERY.sky}
         />
         <Chip
           x={width / 2}

@@ -8,6 +8,7 @@ import {
   Crown,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   Token,
   type Drawing,
@@ -88,13 +89,13 @@ function Picture({ facts, width, height, deciding }: PictureProps<Frame>) {
   return (
     <g>
       <Panel x={2} y={2} width={width / 2 - 5} height={height - 4} isDashed />
-      <rect
+      <Scenery
         x={width / 2 + 3}
         y={2}
         width={width / 2 - 5}
         height={height - 4}
         rx={10}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <At x={0.25 * width} scale={scale}>
         <Text y={18} text={`If ${victim} were lying`} />

@@ -1,6 +1,14 @@
 /** The messages of each round of OM(2), as piles of envelopes. */
 import type { Cost } from "../../../protocols/byzantine-generals/close-ups.ts";
-import { At, Envelope, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Envelope,
+  SCENERY,
+  Scenery,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Officer } from "./parts/Props.tsx";
 
 const NAMES = ["Orders", "Reports", "Reports about reports"];
@@ -20,13 +28,13 @@ function Picture({ facts, width, height }: PictureProps<Cost>) {
   const floor = height - 4.4 * font;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={floor - 16}
         width={width}
         height={height - floor + 16}
         rx={12}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <Text x={18} y={32} anchor="start" text={sumOf(facts)} size={1.25 * font} />
       {facts.rounds.map((count, i) => {

@@ -8,6 +8,7 @@ import {
   Explained,
   Mark,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -26,7 +27,7 @@ function Picture({ facts, width, height }: PictureProps<Puppets>) {
   const outline = { stroke: EDGE, strokeWidth: 1.6 };
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <g {...outline}>
         <rect
           x={12}
@@ -42,13 +43,13 @@ function Picture({ facts, width, height }: PictureProps<Puppets>) {
             style={{ fill: SCENERY.velvet }}
           />
         ))}
-        <rect
+        <Scenery
           x={12}
           y={floor}
           width={width - 24}
           height={height - floor - 12}
           rx={4}
-          style={{ fill: SCENERY.wood }}
+          fill={SCENERY.wood}
         />
         <rect
           x={12}

@@ -9,6 +9,7 @@ import {
   Crown,
   EDGE,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -44,7 +45,7 @@ function Picture({
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {[0.3, 0.85, 0.2].map((x, i) => (
         <At key={x} x={x * width} y={(i === 0 ? 0.14 : 0.9) * height} scale={scale}>
           <path d={CLOUD} style={{ fill: `light-dark(${SURFACE}, ${SCENERY.metal})` }} />

@@ -8,6 +8,7 @@ import {
   Crown,
   EDGE,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
   type Point,
@@ -55,7 +56,7 @@ function Picture({
   const isWeighed = about === undefined;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       <Officer
         id={liar.id}
         x={from[0]}

@@ -7,6 +7,7 @@ import {
   Crown,
   EDGE,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -21,14 +22,8 @@ function Picture({ facts: { commander, lieutenants }, width, height }: PicturePr
     new Set(votes.flatMap(({ plan, isForged }) => (plan && !isForged ? plan : []))).size > 1;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={0.3 * height}
-        width={width}
-        height={0.7 * height}
-        rx={12}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={0.3 * height} width={width} height={0.7 * height} rx={12} fill={SCENERY.grass} />
       {isWide && (
         <At x={width / 2}>
           <Officer

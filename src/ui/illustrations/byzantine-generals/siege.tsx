@@ -13,6 +13,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -78,17 +79,17 @@ function Landscape({
   const { isForChild } = useEnvironment();
   return (
     <g>
-      <rect width={width} height={horizon + 30} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={horizon + 30} rx={12} fill={SCENERY.sky} />
       <path
         d={`M0 ${horizon} Q${0.15 * width} ${horizon - 30} ${0.3 * width} ${horizon - 8} Q${width / 2} ${horizon - 70} ${0.7 * width} ${horizon - 8} Q${0.85 * width} ${horizon - 30} ${width} ${horizon} v30 H0 Z`}
         style={{ fill: isForChild ? SCENERY.water : SCENERY.hill }}
       />
-      <rect
+      <Scenery
         y={horizon - 4}
         width={width}
         height={height - horizon + 4}
         rx={12}
-        style={{ fill: isForChild ? tint("blue", 0.14) : SCENERY.grass }}
+        fill={isForChild ? tint("blue", 0.14) : SCENERY.grass}
       />
       <At x={90 * props} y={horizon} scale={props}>
         <Village />

@@ -9,6 +9,7 @@ import {
   EDGE,
   Explained,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -43,7 +44,7 @@ function Picture({
   const floor = height - person / 2 - 8;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sand} />
       <rect
         x={room / 2 - step}
         y={votes - 0.75 * step}

@@ -6,6 +6,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -53,8 +54,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const track = 0.87 * height;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wall} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.15 * width} y={floor}>
         <Person

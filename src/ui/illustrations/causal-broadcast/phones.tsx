@@ -14,6 +14,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -70,8 +71,8 @@ function Backdrop(props: Props) {
   );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.78 * height} width={width} height={0.22 * height} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
       <path
         d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
         strokeWidth={2.5}

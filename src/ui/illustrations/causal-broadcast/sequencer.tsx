@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -48,8 +49,8 @@ function Picture({ width, height }: PictureProps<null>) {
     setOrder(isDone || order.includes(idea) ? [idea] : [...order, idea]);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.78 * height} width={width} height={0.22 * height} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
       <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} isStacked={!isWide} />
       <At x={middle} y={8}>
         <Panel x={-desk.width / 2} y={0} {...desk} />

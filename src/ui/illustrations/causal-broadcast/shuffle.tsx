@@ -9,6 +9,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -32,8 +33,8 @@ function Picture({ width, height }: PictureProps<null>) {
     setChat((before) => before.filter((one) => one !== line).toSpliced(place, 0, line));
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
-      <rect y={0.89 * height} width={width} height={height} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery y={0.89 * height} width={width} height={height} fill={SCENERY.wood} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       <Chip

@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -70,7 +71,7 @@ function Picture(props: PictureProps<Airport>) {
   const planned = isPlanning && plan ? boards[plan[2]!] : undefined;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}

@@ -6,6 +6,7 @@ import {
   FAINT,
   Handle,
   SCENERY,
+  Scenery,
   Text,
   Timer,
   useEnvironment,
@@ -67,7 +68,7 @@ function Picture(props: PictureProps<Airport>) {
   };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <airport.Picture {...props} height={hall} />
       {watches.map(({ owner, name, share, text, effect }, i) => (
         <At key={name} x={(0.25 + 0.5 * i) * width} y={middle - (hasSpeeds ? 0 : 0.6 * size)}>

@@ -11,6 +11,7 @@ import {
   LabNode,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -65,7 +66,7 @@ function Picture({
       : { x: width / 2 + (i - (waiting - 1) / 2) * step, y: height - 52 };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path
         d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.stone }}

@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -41,7 +42,7 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
       : "neutral";
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Text x={left} y={20} anchor="start" text={`${WINDOW / 1e6} s ago`} size={13} hue="gray" />
       <Text x={right} y={20} anchor="end" text="now" size={13} hue="gray" />
       {rows.map((id, i) => {

@@ -10,6 +10,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -55,7 +56,7 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {boards.map((one, i) => (
         <g key={one.id}>
           {i > 0 && <Arrow {...endsOf(boards[i - 1]!.id, one.id)} width={4} gap={2} />}

@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -60,13 +61,13 @@ function Picture({ width, height }: PictureProps<object>) {
   const dial = createDial("Replicas", LENGTHS, [length, setLength], (n) => `n = ${n}`);
   return (
     <>
-      <rect width={width} height={0.54 * height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={0.54 * height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={0.55 * height}
         width={width}
         height={0.45 * height}
         rx={12}
-        style={{ fill: SCENERY.night }}
+        fill={SCENERY.night}
       />
       <Text
         x={14}

@@ -8,6 +8,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -99,12 +100,12 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
   const size = width > 500 ? 20 : 14;
   return [false, true].map((isChain, i) => (
     <At key={i} x={width * (0.25 + 0.5 * i)}>
-      <rect
+      <Scenery
         x={2 - width / 4}
         width={width / 2 - 4}
         height={height}
         rx={12}
-        style={{ fill: isChain ? SCENERY.sky : SCENERY.wall }}
+        fill={isChain ? SCENERY.sky : SCENERY.wall}
       />
       {!isChain && <ExampleTag y={46} size={13} />}
       <Text y={20} text={isChain ? "Chain" : "Primary-backup"} size={size + 4} />

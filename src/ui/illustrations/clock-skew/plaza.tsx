@@ -7,6 +7,7 @@ import {
   Link,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -33,12 +34,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Plaza>) 
   const traffic = { messages: messages.filter(({ label }) => label !== "Ack"), hasLabel: false };
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery
         y={ground - 14}
         width={width}
         height={height}
-        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+        fill={isForChild ? SCENERY.grass : SCENERY.stone}
       />
       <Text
         x={8}

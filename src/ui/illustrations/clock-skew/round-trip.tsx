@@ -10,6 +10,7 @@ import {
   ExampleTag,
   FAINT,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -78,7 +79,7 @@ function Picture(props: Props) {
   ] as const;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect y={board} width={width} height={height - board} style={{ fill: SCENERY.paper }} />
       {parties.map(({ id, hue, y }) => (
         <At key={id} y={y}>

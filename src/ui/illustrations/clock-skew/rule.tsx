@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -55,7 +56,7 @@ function Picture({ width, height }: PictureProps<null>) {
 
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect y={board} width={width} height={height - board} style={{ fill: SCENERY.paper }} />
       <Text x={left - 12} y={0.09 * height} anchor="end" text="Targets" size={size} />
       {TARGETS.map((text, i) => (

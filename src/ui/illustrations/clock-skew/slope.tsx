@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   useEnvironment,
@@ -230,7 +231,7 @@ function Picture(props: Props) {
   );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <polygon
         points={[[left, floor], ...ridge, [x, floor]].join(" ")}
         style={{ fill: SCENERY.grass }}

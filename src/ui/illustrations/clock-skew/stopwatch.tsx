@@ -7,6 +7,7 @@ import {
   EDGE,
   hueOf,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -40,7 +41,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stopwatch>) {
   };
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect
         y={0.63 * height}
         width={width}

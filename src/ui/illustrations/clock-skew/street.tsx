@@ -11,6 +11,7 @@ import {
   Link,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -429,12 +430,12 @@ function Picture(given: Props) {
       : null;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery
         y={ground - 14}
         width={width}
         height={height}
-        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+        fill={isForChild ? SCENERY.grass : SCENERY.stone}
       />
       {!isStrip && deciding === null && (
         <>

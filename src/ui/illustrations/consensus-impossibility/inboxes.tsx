@@ -8,6 +8,7 @@ import {
   Head,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -36,12 +37,12 @@ function Picture({ facts: { hikers, links }, width, height, messages }: PictureP
     const result = resultOf(hiker);
     return (
       <At key={id} y={(i + 0.5) * pitch}>
-        <rect
+        <Scenery
           y={2 - pitch / 2}
           width={width}
           height={pitch - 4}
           rx={12}
-          style={{ fill: i % 2 === 0 ? SCENERY.sky : tint("blue", 0.07) }}
+          fill={i % 2 === 0 ? SCENERY.sky : tint("blue", 0.07)}
         />
         {width > 500 &&
           [20, 126].map((x) => (

@@ -10,6 +10,7 @@ import {
   Explained,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   Token,
@@ -35,7 +36,7 @@ function Slopes({ facts, width, height, time }: PictureProps<Ridge>) {
   const size = scale < 1 ? 13 : 17;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
       <rect
         y={ground - 1}
         width={width}

@@ -8,6 +8,7 @@ import {
   Handle,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Timer,
   useEnvironment,
@@ -42,7 +43,7 @@ function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
   ] as const;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Person
         id="n2"
         x={LEFT / 2}

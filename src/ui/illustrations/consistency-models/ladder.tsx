@@ -8,6 +8,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -68,7 +69,7 @@ function Picture({ width, height }: PictureProps<object>) {
   ];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {IMPLICATIONS.map(([a, b]) => {
         const [[x1, y1], [x2, y2]] = [topOf(MODELS[a]), topOf(MODELS[b])];
         const side = Math.sign(x2 - x1);

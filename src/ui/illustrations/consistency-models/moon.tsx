@@ -6,6 +6,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -43,7 +44,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
 
       {PLACES.map(({ id, globe, x, words }) => (

@@ -7,6 +7,7 @@ import {
   EDGE,
   Head,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -71,8 +72,8 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={floor + 48} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={floor + 48} rx={12} fill={SCENERY.sky} />
       {periods.map(
         ({ from, to, hue }) =>
           from !== null && (

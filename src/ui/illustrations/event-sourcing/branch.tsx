@@ -6,6 +6,7 @@ import {
   Chip,
   Link,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -372,7 +373,7 @@ function Picture(all: PictureProps<Branch>) {
   const layout = width > 500 ? WIDE : NARROW;
   const [page, floor] = isShort ? [height - 4, height] : [layout.page, layout.floor];
   const row = floor / tellers.length;
-  const wall = <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />;
+  const wall = <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />;
   if (isShort && pipeline)
     return (
       <>
@@ -391,12 +392,7 @@ function Picture(all: PictureProps<Branch>) {
   return (
     <>
       {wall}
-      <rect
-        width={width}
-        height={floor + (isShort ? 0 : 2)}
-        rx={10}
-        style={{ fill: SCENERY.sky }}
-      />
+      <Scenery width={width} height={floor + (isShort ? 0 : 2)} rx={10} fill={SCENERY.sky} />
       {!isShort && tellers.length === 1 && (
         <rect
           y={0.74 * floor}

@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -34,14 +35,8 @@ function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.wood }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.wood} />
       <At x={0.26 * width} y={floor} scale={zoom}>
         <Person id="c1" y={-56} size={120} mood={balance === 0 ? "happy" : "worried"} />
         <Bubble

@@ -12,6 +12,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -96,7 +97,7 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
   const write = messages.find(({ from, fate }) => from === "app1" && fate === "flying");
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <At scale={scale}>
         <rect
           y={ROAD}

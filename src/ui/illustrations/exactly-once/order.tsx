@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -121,14 +122,8 @@ function Picture({ width, height }: PictureProps<null>) {
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={ground}
-        width={width}
-        height={height - ground}
-        rx={12}
-        style={{ fill: SCENERY.wall }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={ground} width={width} height={height - ground} rx={12} fill={SCENERY.wall} />
       <Cheer when={DISASTERS.every((disaster) => found.includes(disaster))} />
       <Text x={left} y={top / 2} anchor="start" text="The bank’s writes, in order →" size={font} />
       <ExampleTag x={width - 8} y={top / 2 - 2} anchor="end" size={13} />

@@ -10,6 +10,7 @@ import {
   Handle,
   Head,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -55,7 +56,7 @@ function Picture({
   const coins = bank.accounts.find(({ owner }) => owner === id)!.coins;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect
         x={left - 8}
         y={2}

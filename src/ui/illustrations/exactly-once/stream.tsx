@@ -13,6 +13,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -133,7 +134,7 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
   const size = { width: 0.3 * width, height: button };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {isAtomic && (
         <At x={0.575 * width} y={floor - 4}>
           <Inbox emails={adder.emails} font={font} />

@@ -8,6 +8,7 @@ import {
   Envelope,
   FAINT,
   SCENERY,
+  Scenery,
   SURFACE,
   tint,
   useEnvironment,
@@ -272,14 +273,8 @@ function Picture(props: PictureProps<Street>) {
   const band = (height - ground) / facts.customers.length;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={height - ground}
-        width={width}
-        height={ground}
-        rx={6}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={height - ground} width={width} height={ground} rx={6} fill={SCENERY.grass} />
       <At x={width - bank - 5} y={6}>
         <Building
           bank={isPlanning ? { ...facts.bank, changes: [] } : facts.bank}

@@ -9,6 +9,7 @@ import {
   Link,
   Mark,
   SCENERY,
+  Scenery,
   Timer,
   useEnvironment,
   type Drawing,
@@ -46,7 +47,7 @@ const suspectsOf = ({ opinions }: Climber) =>
 function Rooms({ width, height }: PictureProps<Climbers>) {
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
       <path
         d={`M0 ${0.27 * height} L${width / 2} ${height / 2} L${width} ${0.27 * height} M${width / 2} ${height / 2} V${height}`}
         strokeWidth={14}

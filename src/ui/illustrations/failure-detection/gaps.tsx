@@ -10,6 +10,7 @@ import {
   FAINT,
   Panel,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -94,14 +95,14 @@ function Row({
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
-      <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={ground} fill={SCENERY.sky} />
       <rect
         x={alarm}
         width={width - alarm}
         height={ground}
         style={{ fill: tint("orange", 0.16) }}
       />
-      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
+      <Scenery y={ground} width={width} height={height - ground} fill={SCENERY.grass} />
       {timeout !== null && (
         <path
           d={`M${left} ${ground} ${curveFrom(0).join(" ")} V${ground} Z`}

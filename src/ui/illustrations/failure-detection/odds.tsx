@@ -1,6 +1,15 @@
 /** The odds of a false alarm on one link, above the crowd that has all of those links. */
 import type { Odds } from "../../../protocols/failure-detection/club.ts";
-import { At, Chip, Head, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Head,
+  SCENERY,
+  Scenery,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Heart, Helicopter, Peak } from "./parts/Scenery.tsx";
 
 const [MAX_HEADS, PER_ROW] = [100, 20];
@@ -11,7 +20,7 @@ function Picture({ facts: { climbers, loss, oneIn }, width, height }: PicturePro
   return (
     <>
       <Peak width={width} height={lawn} isPale />
-      <rect y={lawn} width={width} height={height - lawn} style={{ fill: SCENERY.grass }} />
+      <Scenery y={lawn} width={width} height={height - lawn} fill={SCENERY.grass} />
       {[0, 1, 2].map((i) => (
         <At key={i} x={(i + 0.5) * step} y={y}>
           <Heart size={0.48 * step} isLost />

@@ -9,6 +9,7 @@ import {
   color,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -48,7 +49,7 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
   const flights = Math.min(fit.alarms, MAX_HELICOPTERS, Math.floor((width - line - 20) / figure));
   return (
     <>
-      <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={ground} fill={SCENERY.sky} />
       <rect
         x={line}
         y={top}
@@ -56,7 +57,7 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
         height={ground - top}
         style={{ fill: tint("orange", 0.16) }}
       />
-      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
+      <Scenery y={ground} width={width} height={height - ground} fill={SCENERY.grass} />
       <At x={left / 2} y={ground - figure / 2}>
         <Climber id={id} mood={fit.isBest ? "happy" : "worried"} size={figure} />
         <Text y={figure / 2 + size} text={id} size={size} />

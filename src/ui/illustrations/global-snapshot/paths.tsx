@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
   type Point,
@@ -40,13 +41,13 @@ function Picture({
   });
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery
         y={0.26 * height}
         width={width}
         height={0.74 * height}
         opacity={0.7}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <Arrow
         from={[start[0], start[1] - rise]}

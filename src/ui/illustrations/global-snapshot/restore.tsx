@@ -7,6 +7,7 @@ import {
   Chip,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -83,13 +84,13 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
   );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery
         y={horizon}
         width={width}
         height={height - horizon}
         opacity={0.7}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <ExampleTag x={width / 2} y={isNarrow ? 12 : 16} size={13} />
       {pipes.map((ends, i) => (

@@ -7,6 +7,7 @@ import {
   Emblem,
   Link,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -31,7 +32,7 @@ function Strip({ facts, width, height, time }: Props) {
   const top = height - 36;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <Diagram facts={facts} width={width} height={top} time={time} only={null} hasMarkers />
       <At x={width / 2} y={top + 18}>
         <Sum facts={facts} size={width < 500 ? 14 : 16} isInline />
@@ -141,13 +142,13 @@ function Picture(props: Props) {
   const photoScale = Math.max(0.72, scale);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery
         y={horizon}
         width={width}
         height={height - horizon}
         opacity={0.7}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       {pipes.map((pipe) => (
         <Pipe key={pipe.name} {...pipe} />

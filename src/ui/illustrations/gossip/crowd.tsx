@@ -10,6 +10,7 @@ import {
   Explained,
   hueOf,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -347,11 +348,11 @@ function Picture(props: Props) {
   const answered = pushes.filter((push) => !unanswered.includes(push));
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+        fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
       <rect
         x={cx - ix - 8}

@@ -10,6 +10,7 @@ import {
   Link,
   Mark,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -59,11 +60,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Field>) {
   const font = width > 500 ? 17 : 13;
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+        fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
       <Chip x={10} y={20} anchor="start" text={tallyOf(facts)} hue={hue} size={font} />
       <Chip

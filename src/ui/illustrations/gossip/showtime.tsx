@@ -9,6 +9,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -90,7 +91,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
-      <rect width={width} height={ground} rx={14} style={{ fill: SCENERY.dawn }} />
+      <Scenery width={width} height={ground} rx={14} fill={SCENERY.dawn} />
       <rect y={ground - 30} width={width} height={30} style={{ fill: SCENERY.grass }} />
       <At x={0.22 * width} y={ground - 26} scale={width / 560}>
         <Stage hue={hueOf("Oslo")} isOpen={isStarted} />

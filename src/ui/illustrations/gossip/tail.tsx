@@ -6,6 +6,7 @@ import {
   Chip,
   Head,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -28,8 +29,8 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
   const row = (floor - 46) / (MAX_PILE / PER_ROW);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.dawn }} />
-      <rect y={horizon} width={width} height={floor - horizon} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.dawn} />
+      <Scenery y={horizon} width={width} height={floor - horizon} fill={SCENERY.grass} />
       <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.paper }} />
       <At x={0.6 * width} y={horizon + 4} scale={height / 420}>
         <Stage hue="gray" isOpen={false} />

@@ -12,6 +12,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -126,11 +127,11 @@ function Picture(props: PictureProps<Venues>) {
   });
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.dawn }}
+        fill={isForChild ? SCENERY.sky : SCENERY.dawn}
       />
       <path
         d={`M0 ${horizon - 8} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}

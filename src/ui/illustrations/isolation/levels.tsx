@@ -8,6 +8,7 @@ import {
   Emblem,
   FAINT,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -47,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
   const xOf = (i: number) => left + (i + 0.5) * column;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect
         x={frame}
         y={frame}

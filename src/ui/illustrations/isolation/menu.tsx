@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -63,8 +64,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.62 * height} width={width} height={0.38 * height} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.62 * height} width={width} height={0.38 * height} fill={SCENERY.sand} />
       <ExampleTag x={width / 2} y={18} size={13} />
       {ORDERS.map(({ id, words }, side) => {
         const sign = 2 * side - 1;

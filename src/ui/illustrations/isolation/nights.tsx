@@ -9,6 +9,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -79,7 +80,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
   const hasWrong = schedules.some(({ isWrong }) => isWrong);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <Text x={12} y={1.15 * size} anchor="start" text="Last time, up close" size={size} />
       <At y={2.3 * size}>
         <Enlargement width={width} size={size} />

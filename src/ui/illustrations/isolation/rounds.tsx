@@ -12,6 +12,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -91,7 +92,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const isFooled = seen.some(({ length }) => length !== 1);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isWon ? SCENERY.dawn : SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={isWon ? SCENERY.dawn : SCENERY.sky} />
       <rect
         y={0.62 * height}
         width={width}

@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -24,7 +25,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 21 : 14;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       {WRITES.map(({ id, isLate, verdict }, side) => (
         <At key={id} y={(0.25 + 0.45 * side) * height}>

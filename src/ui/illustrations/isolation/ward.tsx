@@ -13,6 +13,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   SURFACE,
   Text,
@@ -434,18 +435,8 @@ function Picture(props: Props) {
     );
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        style={{ fill: isAbandoned(facts) ? SCENERY.night : wall }}
-      />
-      <rect
-        x={left}
-        y={top}
-        width={width - left}
-        height={height - top}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} fill={isAbandoned(facts) ? SCENERY.night : wall} />
+      <Scenery x={left} y={top} width={width - left} height={height - top} fill={SCENERY.sand} />
       {desk > 0 && (
         <>
           <At x={middle} y={beds}>

@@ -13,6 +13,7 @@ import {
   FAINT,
   Link,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -68,8 +69,8 @@ function Room(props: Props) {
   const [from, to, bend] = routeOf(props, 0, 2);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <Scenery y={counter} width={width} height={height - counter} fill={SCENERY.wood} />
 
       <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       <path

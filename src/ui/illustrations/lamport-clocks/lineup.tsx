@@ -8,6 +8,7 @@ import {
   color,
   EDGE,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -24,9 +25,9 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
   const [row, under] = [0.63 * height, 0.89 * height];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.35 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
-      <rect y={row + size / 4} width={width} height={height} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.35 * height} width={width} height={height} fill={SCENERY.grass} />
+      <Scenery y={row + size / 4} width={width} height={height} fill={SCENERY.sand} />
       {path.slice(1).map((to, i) => (
         <Arrow
           key={to}

@@ -9,6 +9,7 @@ import {
   FAINT,
   Handle,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -63,7 +64,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
   const made = flights.filter((one, i) => flights.findIndex(({ from }) => from === one.from) === i);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Text x={right} y={height / 2} anchor="end" text="Time →" size={13} hue="gray" />
       {banks.map((bank) => {
         const { id, error, applied, waiting } = bank;

@@ -7,6 +7,7 @@ import {
   Emblem,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -27,8 +28,8 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
   const counter = 0.76 * height;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <rect y={counter} width={width} height={height - counter} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <Scenery y={counter} width={width} height={height - counter} fill={SCENERY.wood} />
       <ExampleTag x={8} y={22} anchor="start" size={13} />
       <Chip
         x={width - 8}

@@ -6,6 +6,7 @@ import {
   Chip,
   EDGE,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -21,8 +22,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Banks>) {
   const latest = messages.findLast(({ fate }) => fate === "arrived");
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <rect y={y + size / 2} width={width} height={height} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <Scenery y={y + size / 2} width={width} height={height} fill={SCENERY.wood} />
       <g strokeWidth={3} style={{ stroke: EDGE, fill: SCENERY.metal }}>
         <rect
           x={size}

@@ -7,6 +7,7 @@ import {
   Emblem,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -20,8 +21,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (seconds: number) => width * (0.24 + 0.43 * (seconds - 1));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={0.19 * width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={0.19 * width} height={height} rx={12} fill={SCENERY.sky} />
       <Panel
         x={xOf(1.22)}
         y={low}

@@ -8,6 +8,7 @@ import {
   EDGE,
   FAINT,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -44,7 +45,7 @@ function Picture({ width, height, messages }: PictureProps<null>) {
   const sign: Point = [signX, yOf(1)];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Text x={signX} y={47} text="Stale count" size={text} />
       <Text x={0.72 * width} y={47} text="The line right now" size={text} />
       {queues.map(({ id, line }, i) => (

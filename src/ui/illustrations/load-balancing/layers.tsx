@@ -9,6 +9,7 @@ import {
   FAINT,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -135,7 +136,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const panel = width / 2 - 9;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {([4, 7] as const).map((layer, i) => (
         <At key={layer} x={6 + panel / 2 + i * (panel + 6)} y={34}>
           <rect

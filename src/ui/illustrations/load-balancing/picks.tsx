@@ -9,6 +9,7 @@ import {
   FAINT,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -52,7 +53,7 @@ function Picture({ width, height }: PictureProps<null>) {
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width - 8} y={top / 2} anchor="end" size={13} />
       <At x={0.6 * top} y={0.55 * top}>
         <Usher size={0.8 * top} isBlindfolded={picks === 1} mood={isWon ? "happy" : "worried"} />

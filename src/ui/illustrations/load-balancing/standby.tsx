@@ -9,6 +9,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -48,7 +49,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const dnsX = (i: number) => (0.56 + 0.2 * i) * width;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {[0, 1].map((i) => (
         <At key={i} x={(left + width - 6) / 2} y={usherY(i) - 0.82 * size}>
           <Panel x={(left + 6 - width) / 2} y={0} width={width - 6 - left} height={1.68 * size} />

@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -39,7 +40,7 @@ function Picture({ facts: { work, load: asked }, width, height }: PictureProps<L
   const step = (card.width - 1.9 * person) / 9;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <polygon
         points={`${xOf(0)},${floor} ${curveTo(Math.round(100 * load))} ${xOf(load)},${floor}`}
         style={{ fill: tint("blue", 0.25) }}

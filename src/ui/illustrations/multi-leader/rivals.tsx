@@ -7,6 +7,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -29,7 +30,7 @@ function Picture({ width, height }: PictureProps<object>) {
   });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       {rivals.map(({ trip, x, y, isSame }) => {
         const [hitX, hitY] = along([x, y], own, 0.5);
         return (

@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -61,7 +62,7 @@ function Picture({ width, height }: PictureProps<object>) {
   }
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       <Text x={14} y={size + 2} anchor="start" text={`Round ${round + 1} of 3`} size={size} />
       <Text
         x={14}

@@ -10,6 +10,7 @@ import {
   Handle,
   Panel,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -102,7 +103,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const step = (panel.height - skyline) / 5.4;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {trips.map(({ writes: times, clash }, i) => {
         const age = clash === null ? Infinity : time - clash;
         return (

@@ -1,13 +1,13 @@
 /** Where the two tickets lead. */
 import type { Ocean } from "../../../protocols/multi-leader/illustrations.ts";
-import { At, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, SCENERY, Scenery, type Drawing, type PictureProps } from "../kit/index.ts";
 import { meetingPlace, Photos, Reunion } from "./parts/Photos.tsx";
 
 function Picture({ facts, width, height }: PictureProps<Ocean>) {
   const place = meetingPlace(facts);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wood} />
       <At x={width / 2} y={height / 2} scale={width / 280}>
         {place ? <Reunion place={place} /> : <Photos flights={facts.flights} />}
       </At>

@@ -10,6 +10,7 @@ import {
   Machine,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -304,7 +305,7 @@ function Picture(props: PictureProps<Airport>) {
   const column = { facts, x: server, yOf };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Terminal width={width} height={terminal} facts={facts} time={time} />
       {facts.verdicts.slice(skipped, skipped + slots).map((truth, i) => {
         const verdict = viewer === null ? truth : null;

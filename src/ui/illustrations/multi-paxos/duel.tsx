@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   tint,
@@ -30,7 +31,7 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
   const rise = (floor - lowest - 78) / (STEPS - 1);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Person
         id="c1"
         x={0.1 * width}

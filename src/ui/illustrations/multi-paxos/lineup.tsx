@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -190,7 +191,7 @@ function Picture(picture: PictureProps<Airport>) {
   const scale = width > 500 ? 1.45 : 1;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {you === null && <Bands {...picture} />}
       {deciding !== null && <Reports {...picture} />}
       {isUntested && <Survivors {...picture} />}

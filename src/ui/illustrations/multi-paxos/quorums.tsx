@@ -8,6 +8,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   tint,
@@ -37,8 +38,8 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={floor - 3} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={floor - 3} rx={12} fill={SCENERY.sky} />
       <At x={0.56 * person} y={middle - 14}>
         <Person id="c1" size={person} mood={isStuck ? "worried" : undefined} />
         <Text y={person / 2 + 8} text="c1" size={13} />

@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -74,8 +75,8 @@ function Picture({ width, height }: PictureProps<null>) {
   }
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={belt + 4} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={belt + 4} rx={12} fill={SCENERY.sky} />
       <At x={4} y={belt}>
         <Belt width={width - 8} applied={chosen * span} />
       </At>

@@ -1,5 +1,13 @@
 /** A snapshot of the seating chart replaces a pile of old commands. */
-import { At, ExampleTag, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  ExampleTag,
+  SCENERY,
+  Scenery,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { commandHue } from "./parts/hues.ts";
 import { Belt, Cabin, CarryOn } from "./parts/Luggage.tsx";
 
@@ -39,7 +47,7 @@ function Snapshot() {
 function Picture({ width, height }: PictureProps<null>) {
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width / 2} y={22} size={13} />
       <At x={width / 2} y={0.52 * height} scale={width > 500 ? 1.75 : 1}>
         <Snapshot />

@@ -5,6 +5,7 @@ import {
   Chip,
   Explained,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
   type Point,
@@ -70,8 +71,8 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>)
   };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={height} rx={12} opacity={0.5} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={height} rx={12} opacity={0.5} fill={SCENERY.grass} />
       <Terminal width={width} height={terminal} facts={facts} time={time} />
       {roads.map((one, i) => (
         <Road key={i} {...one} isWide={isWide} />

@@ -10,6 +10,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -60,8 +61,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const face = isWide ? 74 : 40;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={width} height={sky} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={sky} rx={12} fill={SCENERY.sky} />
       {PASSENGERS.map(
         (name, i) =>
           !seated.includes(name) && (

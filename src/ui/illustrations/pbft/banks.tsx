@@ -11,6 +11,7 @@ import {
   EDGE,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -213,14 +214,14 @@ function Picture(picture: PictureProps<Banks>) {
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      <Scenery
         x={layout.door - 6}
         y={4}
         width={width - 2 * layout.door + 12}
         height={height - 8}
         rx={26}
-        style={{ fill: isFooled ? SCENERY.water : SCENERY.wall }}
+        fill={isFooled ? SCENERY.water : SCENERY.wall}
       />
       {isFooled && (
         <At x={width / 2} y={height - 16} scale={isWide ? 1 : 0.42}>

@@ -7,6 +7,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -53,8 +54,8 @@ function Picture({ facts: { banks, cities }, width, height, time }: PictureProps
   const road = `M${inset} ${ground} H${width - inset}`;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
-      <rect width={width} height={top + 0.6 * roof} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      <Scenery width={width} height={top + 0.6 * roof} rx={12} fill={SCENERY.sky} />
       <path d={road} strokeWidth={size} style={{ stroke: SCENERY.metal }} />
       <path d={road} strokeWidth={2} strokeDasharray="8 10" style={{ stroke: SURFACE }} />
       {cities.map((name) => (

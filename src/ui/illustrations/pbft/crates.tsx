@@ -10,6 +10,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   Token,
@@ -51,13 +52,13 @@ function Picture({ facts: { id, offers, signed, gold }, width, height }: Picture
   const labels = offers.map(({ from }) => `${nameOf(from)}’s crate`);
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery
         y={0.54 * height}
         width={width}
         height={0.46 * height}
         rx={12}
-        style={{ fill: isSunk ? SCENERY.water : SCENERY.grass }}
+        fill={isSunk ? SCENERY.water : SCENERY.grass}
       />
       {offers.map(({ from, place, digest }, i) => (
         <At key={from} x={(width * (i + 0.5)) / offers.length} y={0.26 * height} scale={scale}>

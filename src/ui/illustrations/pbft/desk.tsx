@@ -11,6 +11,7 @@ import {
   Head,
   hueOf,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -42,7 +43,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
   ].toSorted();
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <rect
         x={8}
         y={10}

@@ -11,6 +11,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -78,13 +79,13 @@ function Forwarding({
   const [pitch, eaves] = [0.34 * width, height - 54 * scale];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={0.72 * height}
         width={width}
         height={0.28 * height}
         rx={12}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <Text x={14} y={22} anchor="start" text={title} size={size + 3} />
       {["A", "B", "C"].map((name, i) => {
@@ -131,7 +132,7 @@ function Picture({ facts, width, height }: PictureProps<Example>) {
         ))
       ) : (
         <>
-          <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+          <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
           <At x={width / 2} y={0.5 * height} scale={width > 500 ? 1.8 : 1}>
             <Headcount />
           </At>

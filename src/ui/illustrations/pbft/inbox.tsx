@@ -7,6 +7,7 @@ import {
   Envelope,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -34,7 +35,7 @@ function Picture(props: PictureProps<Inbox>) {
   const counted = arrived.filter(isValid).map(({ from }) => from);
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <rect
         x={8}
         y={10}

@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -59,7 +60,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
   const font = width > 500 ? 20 : 14;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {LOOPS[topic].map(({ text, hue }, i) => {
         const x = 10 + i * f * room;
         const span = (n - f) * room;

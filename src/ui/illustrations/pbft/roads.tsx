@@ -9,6 +9,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   useEnvironment,
@@ -51,8 +52,8 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
   );
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
-      <rect width={width} height={door - 20} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      <Scenery width={width} height={door - 20} rx={12} fill={SCENERY.sky} />
       {cities.map((name) => (
         <ellipse
           key={name}

@@ -15,6 +15,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -143,8 +144,8 @@ function Picture({ width, height }: PictureProps<null>) {
   }
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
-      <rect width={width} height={(EAVES + 50) * scale} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      <Scenery width={width} height={(EAVES + 50) * scale} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
       <Cheer when={isDone && level === ROUNDS.length - 1} />
       <g transform={`scale(${scale})`}>

@@ -12,6 +12,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -63,7 +64,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
   ];
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       {banks.map(({ id, isPrimary, isLiar, gold }, i) => (
         <At key={id} x={(width * (i + 1.5)) / (banks.length + 1)} y={0.19 * height}>
           <Building

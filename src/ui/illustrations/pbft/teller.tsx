@@ -11,6 +11,7 @@ import {
   Head,
   hueOf,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -79,7 +80,7 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
     bank.commits.voters.length > 1 || letters.some((one) => kindOf(one) === "commit");
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       {banks.slice(0, -1).map(({ id, isPrimary, isLiar }, i) => {
         const letter = letters.findLast(({ from }) => from === id);
         const from: Point = [width * (0.17 + 0.33 * i), 0.2 * height];

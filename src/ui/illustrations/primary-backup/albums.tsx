@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -206,7 +207,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     : CLOSED;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {isTall && (
         <path
           d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}

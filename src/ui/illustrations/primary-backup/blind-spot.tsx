@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -42,7 +43,7 @@ function Picture({ facts: { albums, watch }, width, height, time }: PictureProps
   const wire = y + 0.3 * person;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path
         d={`M${curtain} 0 H12 Q0 0 0 12 V${height - 12} q0 12 12 12 H${curtain} Z`}
         style={{ fill: SCENERY.night }}

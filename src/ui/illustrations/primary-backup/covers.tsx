@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -36,7 +37,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const coverX = width - 0.7 * cover;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Cheer when={isSolved} />
       <ExampleTag x={left + book[0]} y={TOP / 2} anchor="end" size={13} />
       <Text x={coverX} y={TOP / 2 + 2} text="Cover" size={text} />

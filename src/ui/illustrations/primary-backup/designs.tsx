@@ -10,6 +10,7 @@ import {
   Explained,
   FAINT,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -136,7 +137,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Designs>) {
   const each = width / designs.length;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {designs.map((isActive, i) => (
         <At key={i} x={(i + 0.5) * each}>
           <Design isActive={isActive} progress={progress} width={each} height={height} />

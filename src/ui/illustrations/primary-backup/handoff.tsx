@@ -10,6 +10,7 @@ import {
   ExampleTag,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -66,7 +67,7 @@ function Picture({ width, height }: PictureProps<object>) {
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Panel x={10} y={10} width={width - 20} height={102 * scale} hue="orange" />
       <At x={0.1 * width} y={62 * scale} scale={scale}>
         <Crown y={-26} />

@@ -9,6 +9,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -57,7 +58,7 @@ function Picture({ facts, width, height }: PictureProps<Albums>) {
   const isWide = width > 500;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {rivals.map(({ id, photos, end }, row) => (
         <At
           key={id}

@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -55,7 +56,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const book = { width: width - left - 18, height: isWide ? 74 : 46 };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Cheer when={results.every((result) => result === "found")} />
       <ExampleTag x={width - 8} y={top / 2} anchor="end" size={13} />
       {SERVERS.map(({ id, photos, seats }, i) => {

@@ -7,6 +7,7 @@ import {
   color,
   Handle,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -79,7 +80,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
   };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {roads.map(({ peer, latency }, i) => {
         const [x, y, end] = [(isWide ? 62 : 46) - 12 * i, row(i + 1), endOf(latency)];
         return (

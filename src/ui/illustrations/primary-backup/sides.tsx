@@ -10,6 +10,7 @@ import {
   Emblem,
   FAINT,
   SCENERY,
+  Scenery,
   SURFACE,
   tint,
   useEnvironment,
@@ -280,11 +281,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+        fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
       {isSplit && <Partition corner={corner} />}
       {hasPlug && (

@@ -10,6 +10,7 @@ import {
   Handle,
   Head,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -65,7 +66,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
   const xOf = (at: number) => margin + (Math.min(at, span) / span) * (width - margin - 20);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {writes.map((write, i) => {
         const { op, client, mode, photo, began, saved, copied } = write;
         const now = Math.max(0, time - began);

@@ -13,6 +13,7 @@ import {
   hueOf,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -94,13 +95,13 @@ function Picture({ width, height }: PictureProps<null>) {
   }
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery
         y={0.68 * height}
         width={width}
         height={0.32 * height}
         rx={10}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <ExampleTag x={width - 4} y={16} anchor="end" size={13} />
       <Cheer when={isSolved} />

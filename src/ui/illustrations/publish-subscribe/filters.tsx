@@ -9,6 +9,7 @@ import {
   Head,
   hueOf,
   SCENERY,
+  Scenery,
   Text,
   tint,
 } from "../kit/index.ts";
@@ -49,14 +50,8 @@ function Picture({ facts, width, height, messages }: PictureProps<readonly strin
   ];
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={10}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={10} fill={SCENERY.grass} />
       {topics.map(({ name, x, span, names }) => (
         <At key={name} x={x + (span * column - 4) / 2} y={12}>
           <g strokeWidth={2} style={{ stroke: EDGE }}>

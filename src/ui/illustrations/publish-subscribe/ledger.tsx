@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { Attempt } from "../../../protocols/publish-subscribe/close-ups.ts";
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Arrow, At, Chip, ExampleTag, hueOf, Panel, SCENERY, Text } from "../kit/index.ts";
+import { Arrow, At, Chip, ExampleTag, hueOf, Panel, SCENERY, Scenery, Text } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Customer, Mailbox } from "./parts/Subscribers.tsx";
 
@@ -99,13 +99,13 @@ function Picture({ facts, width, height }: PictureProps<readonly Attempt[]>) {
   const tableAt = (table: number) => (isShared ? 0 : outward(table, mailbox - 88));
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery
         y={0.67 * height}
         width={width}
         height={0.33 * height}
         rx={10}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
       <Cheer when={isShared && result?.isOver === true} />

@@ -17,6 +17,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -227,8 +228,8 @@ function Picture({ facts, width, height, time, messages: all }: PictureProps<Cop
   const [first, , last] = logs;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect width={orders + 8} height={height} rx={10} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery width={orders + 8} height={height} rx={10} fill={SCENERY.grass} />
       <Producer facts={facts} width={orders} height={height} time={time} />
       {isWide && isTall && (isLab || !isOpen) && (
         <At y={height - 40}>

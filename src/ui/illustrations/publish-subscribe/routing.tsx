@@ -12,6 +12,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -137,13 +138,13 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
   const pitch = (width / scale - 2 * left - 20) / 3;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery
         y={0.76 * height}
         width={width}
         height={0.24 * height}
         rx={10}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
       <Cheer when={isSolved(filters)} />

@@ -12,6 +12,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -118,11 +119,11 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
   const order = facts.orders.at(-1);
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={10}
-        style={{ fill: hasMailers ? SCENERY.grass : SCENERY.sky }}
+        fill={hasMailers ? SCENERY.grass : SCENERY.sky}
       />
       <At x={2} y={2}>
         <Logs facts={facts} width={width - 4} height={hasMailers ? 0.45 * height : height - 4} />
@@ -213,14 +214,8 @@ function Picture(props: PictureProps<Topic>) {
     !isBlur && !hasLoss(id) && (isWide || (facts.focus !== "lab" && facts.focus !== "stalls"));
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={10}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={10} fill={SCENERY.grass} />
       {(facts.focus === "group" || you === broker) && (
         <>
           <Panel

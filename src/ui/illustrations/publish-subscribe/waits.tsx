@@ -5,6 +5,7 @@ import {
   Chip,
   Head,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -24,13 +25,8 @@ function Picture({ facts: { waits, batch }, width, height }: PictureProps<Waits>
   const problem = batch < 3 ? "Too many trips to the broker" : "The batch takes too long to fill";
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={yOf(GOAL)}
-        width={width}
-        height={floor - yOf(GOAL)}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery y={yOf(GOAL)} width={width} height={floor - yOf(GOAL)} fill={SCENERY.grass} />
       <Text x={left / 2} y={yOf(GOAL / 2)} text={"Goal:\n2 s"} size={size} />
       {waits.length === 10 && (
         <Chip

@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -39,8 +40,8 @@ function Picture({ width, height }: PictureProps<null>) {
   }
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} rx={6} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={6} fill={SCENERY.sand} />
       <ExampleTag x={width - 6} y={26} anchor="end" size={13} isStacked />
       <At x={0.22 * width} y={header / 2 + 4}>
         <Person id="c1" size={header - 4} mood={isCalled ? (isWon ? "sad" : "happy") : "worried"} />

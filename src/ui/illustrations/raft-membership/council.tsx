@@ -1,6 +1,13 @@
 /** Draws the servers with their lists of voters, and below them each leader's count. */
 import type { Assembly, Member } from "../../../lessons/raft-membership/illustrations.ts";
-import { At, SCENERY, useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  SCENERY,
+  Scenery,
+  useEnvironment,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Bandmate } from "../raft-replication/parts/Skyline.tsx";
 import { Cluster } from "./parts/Cluster.tsx";
 import { describeAssembly } from "./parts/describe.ts";
@@ -14,7 +21,7 @@ function Strip({ facts, width, height }: PictureProps<Assembly>) {
   const [alice] = facts.clients;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       {left > 0 && alice && (
         <Bandmate client={alice} x={left / 2} y={116} size={100} side="above" />
       )}
@@ -38,13 +45,13 @@ function Picture(props: PictureProps<Assembly>) {
   const [size, floor, tallies] = width > 500 ? [90, 240, 326] : [52, 154, 216];
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery
         y={floor}
         width={width}
         height={height - floor}
         rx={6}
-        style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
+        fill={isForChild ? SCENERY.grass : SCENERY.sand}
       />
       <Cluster
         {...props}

@@ -6,6 +6,7 @@ import {
   Chip,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -58,7 +59,7 @@ function Picture({ facts, width, height }: PictureProps<Fork>) {
   const quarter = width / scale / 4;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <g transform={`translate(${width / 2} 0) scale(${scale})`}>
         <Text y={18} text="the original list" hue="gray" />
         <At y={44}>

@@ -7,6 +7,7 @@ import {
   Crown,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -68,7 +69,7 @@ function Picture({ width, height }: PictureProps<null>) {
 
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.grass} />
       <rect width={width} height={header} rx={10} style={{ fill: SCENERY.paper }} />
       <Text x={12} y={header / 2} anchor="start" max={width - 96} text={task} size={text + 1} />
       <ExampleTag x={width - 6} y={header / 2} anchor="end" size={13} isStacked />

@@ -10,6 +10,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -83,13 +84,13 @@ function Picture({ width, height }: PictureProps<null>) {
   const floor = top + size;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery
         y={floor - 12}
         width={width}
         height={height - floor + 12}
         rx={6}
-        style={{ fill: SCENERY.sand }}
+        fill={SCENERY.sand}
       />
       <ExampleTag x={width - 6} y={header / 2} anchor="end" size={13} isStacked />
       <Chip

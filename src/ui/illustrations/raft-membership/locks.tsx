@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -53,7 +54,7 @@ function Picture(props: PictureProps<Assembly>) {
   const isOpen = councils.every((council) => shortfallOf(council) === 0);
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
       {councils.map((council) => {
         const places = council.voters.map((voter) => members.findIndex(({ id }) => id === voter));
         const [left, right] = [

@@ -1,6 +1,6 @@
 /** Draws each server's log as a printout, with every entry spelled out. */
 import type { Assembly } from "../../../lessons/raft-membership/illustrations.ts";
-import { EDGE, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { EDGE, SCENERY, Scenery, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Cluster } from "./parts/Cluster.tsx";
 import { describeAssembly } from "./parts/describe.ts";
 import { shortfallOf } from "./parts/reactions.ts";
@@ -27,7 +27,7 @@ function Picture(props: PictureProps<Assembly>) {
   const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.dawn }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.dawn} />
       {members.map(({ id }, i) => (
         <path
           key={id}

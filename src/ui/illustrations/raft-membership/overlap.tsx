@@ -5,6 +5,7 @@ import {
   Chip,
   Crown,
   SCENERY,
+  Scenery,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -30,7 +31,7 @@ function Picture(props: PictureProps<Groups>) {
   if (width < 500) return <Loops {...props} drawServer={drawServer} />;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <Loops {...props} width={width - ASIDE} drawServer={drawServer} />
       <At x={width - ASIDE / 2} y={height / 2}>
         {(isSafe ? [0] : [-32, 32]).map((x) => (

@@ -9,6 +9,7 @@ import {
   FAINT,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -78,7 +79,7 @@ function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Ph
   const width = fullWidth / scale;
   return (
     <g transform={`scale(${scale})`}>
-      <rect width={width} height={HEIGHT} rx={8} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.sky} />
       <rect
         x={REIGNS[0].to * width}
         y={24}

@@ -6,6 +6,7 @@ import {
   Chip,
   Handle,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -45,7 +46,7 @@ function Picture(props: PictureProps<Assembly>) {
   };
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.grass} />
       <Banner tour={withRegret(facts)} width={width} height={banner} isHidden={false} />
       <At x={middle} y={pivot}>
         <Plank {...sides} stand={stand} text={text} />

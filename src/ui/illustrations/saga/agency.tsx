@@ -8,6 +8,7 @@ import {
   Envelope,
   Link,
   SCENERY,
+  Scenery,
   Token,
   useEnvironment,
   type Drawing,
@@ -29,14 +30,9 @@ function Backdrop(props: PictureProps<Agency>) {
   return (
     <>
       <Land width={width} height={height} ground={ground} />
-      {isFull && <rect width={width} height={floor + 4} style={{ fill: SCENERY.wall }} />}
+      {isFull && <Scenery width={width} height={floor + 4} fill={SCENERY.wall} />}
       {hasRoad && (
-        <rect
-          y={height - ROAD - 4}
-          width={width}
-          height={ROAD + 4}
-          style={{ fill: SCENERY.sand }}
-        />
+        <Scenery y={height - ROAD - 4} width={width} height={ROAD + 4} fill={SCENERY.sand} />
       )}
     </>
   );

@@ -9,6 +9,7 @@ import {
   Emblem,
   Person,
   SCENERY,
+  Scenery,
   Text,
 } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
@@ -45,7 +46,7 @@ function Picture({ facts: services, width, height }: PictureProps<readonly strin
   return (
     <>
       <Land width={width} height={height} ground={ground} />
-      <rect width={width} height={desk.y + 2 * size} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={desk.y + 2 * size} fill={SCENERY.wall} />
       {services.map((id, i) => (
         <g key={id}>
           <path

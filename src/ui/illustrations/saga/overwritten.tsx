@@ -4,7 +4,7 @@
  */
 import type { SeatChange } from "../../../protocols/saga/lost-update.ts";
 import { At, Bubble, Chip, ExampleTag, color, EDGE, Emblem, Person } from "../kit/index.ts";
-import { SCENERY, SURFACE, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { SCENERY, Scenery, SURFACE, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Window } from "./parts/Bookings.tsx";
 
 const SEATS = [0, 1, 2];
@@ -57,7 +57,7 @@ function Picture({ facts, width, height }: PictureProps<Changes>) {
   const person = 62 * scale;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <path
         d={`M0 ${row} H${width} M${column} 0 V${height}`}
         strokeWidth={6}

@@ -11,6 +11,7 @@ import {
   Envelope,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -127,9 +128,9 @@ function Picture(props: PictureProps<Race>) {
   const isConfirmed = facts.letters.some(isConfirmation);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect width={width} height={top} style={{ fill: SCENERY.wall }} />
-      <rect y={bottom} width={width} height={height - bottom} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery width={width} height={top} fill={SCENERY.wall} />
+      <Scenery y={bottom} width={width} height={height - bottom} fill={SCENERY.grass} />
       {[top, bottom].map((y) => (
         <path
           key={y}

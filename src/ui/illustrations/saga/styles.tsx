@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -108,7 +109,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <At x={(width > 500 ? 0.3 : 0.1) * width} y={0.1 * height}>
         <Person id="c1" size={0.17 * height} mood="worried" />
         <Bubble x={0.09 * height} side="right" text="How’s my trip coming?" size={size} />

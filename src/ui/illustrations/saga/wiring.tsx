@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -47,12 +48,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Land width={width} height={height} ground={ground} />
-      <rect
-        y={ground + 28}
-        width={width}
-        height={height - ground - 28}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery y={ground + 28} width={width} height={height - ground - 28} fill={SCENERY.sand} />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
       {PARTIES.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>

@@ -8,6 +8,7 @@ import {
   hueOf,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -36,11 +37,11 @@ function Picture({ facts, width, height }: PictureProps<Street>) {
   const row = height / 2 - 2;
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isOpen || !hasAnswer ? SCENERY.sky : SCENERY.night }}
+        fill={isOpen || !hasAnswer ? SCENERY.sky : SCENERY.night}
       />
       <rect
         y={ground - 10}

@@ -5,6 +5,7 @@ import {
   ExampleTag,
   Head,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -49,7 +50,7 @@ function Picture({ width, height }: PictureProps<object>) {
     : [68, 90, 66, 108, 1];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={8} y={height - 18} anchor="start" size={13} />
 
       {SESSIONS.map(({ id, rules, steps }, i) => (

@@ -7,6 +7,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -76,14 +77,9 @@ function Picture({ width, height }: PictureProps<object>) {
   const score = { y: height - 1.3 * size, size, look: isWon ? "solid" : "soft" } as const;
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: isWon ? SCENERY.grass : GROUND }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={isWon ? SCENERY.grass : GROUND} />
 
-      <rect width={width} height={0.5 * height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={0.5 * height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       <At x={0.175 * width} y={0.29 * height} scale={size / 13}>
         <Booth

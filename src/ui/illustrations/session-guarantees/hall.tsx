@@ -11,6 +11,7 @@ import {
   hueOf,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -43,11 +44,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Street>) {
     : ({ text: "Well, at least\nI’m first in line.", hue: "bad" } as const);
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isLockedOut ? SCENERY.night : SCENERY.sky }}
+        fill={isLockedOut ? SCENERY.night : SCENERY.sky}
       />
       <rect
         y={ground - 16}

@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -34,7 +35,7 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
   const sad = Math.round((CROWD * missed) / reads);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect
         y={ground - 12}
         width={width}

@@ -18,6 +18,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -272,7 +273,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
 
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect
         y={ground - 12}
         width={width}

@@ -8,6 +8,7 @@ import {
   Machine,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -85,13 +86,13 @@ function Picture({ width, height }: PictureProps<object>) {
   const [size, scale] = width > 500 ? [20, 1.6] : [13, 1];
   return DEFENSES.map(({ name, stops, Scene }, i) => (
     <At key={name} y={(height * (i + 0.5)) / 3}>
-      <rect y={-half} width={width} height={2 * half} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery y={-half} width={width} height={2 * half} rx={12} fill={SCENERY.wall} />
+      <Scenery
         y={30 * scale}
         width={width}
         height={half - 30 * scale}
         rx={10}
-        style={{ fill: SCENERY.grass }}
+        fill={SCENERY.grass}
       />
       <Text x={size} y={-2.1 * size} anchor="start" text={name} size={1.2 * size} />
       <Text

@@ -10,6 +10,7 @@ import {
   Handle,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -71,7 +72,7 @@ function Picture({
   if (election) waits.push({ name: "election", hue: "purple", ...election });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {fault && (
         <At x={width - aside / 2 - 2}>
           <Person

@@ -8,6 +8,7 @@ import {
   Machine,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type Hue,
@@ -42,7 +43,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const crowns = sides.filter(({ votes }) => votes >= quorum.value).length;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       {sides.map(({ first, votes }, i) => {
         const wins = votes >= quorum.value;

@@ -8,6 +8,7 @@ import {
   color,
   FAINT,
   SCENERY,
+  Scenery,
   tint,
   useEnvironment,
   type Drawing,
@@ -53,7 +54,7 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
     }));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {sides.map(({ points, hue }) => (
         <path
           key={points}

@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Timer,
   tint,
@@ -165,7 +166,7 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const step = facts.timeout / facts.multiplier;
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.night} />
       {(isTall ? [0, 1] : [0]).map((i) => (
         <rect
           key={i}

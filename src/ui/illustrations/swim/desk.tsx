@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -80,8 +81,8 @@ function Picture(props: PictureProps<Table>) {
   const cleo = facts.players.find(({ id }) => id === CLEO);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={desk} width={width} height={height - desk} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={desk} width={width} height={height - desk} fill={SCENERY.wood} />
       <path d={`M0 ${desk} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
       {isWide && <Panel x={244} y={14} width={464} height={332} />}
       {cleo && <Roster player={cleo} isWide={isWide} time={time} timeout={facts.timeout} />}

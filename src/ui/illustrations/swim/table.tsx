@@ -10,6 +10,7 @@ import {
   EDGE,
   Link,
   SCENERY,
+  Scenery,
   SURFACE,
   tint,
   useEnvironment,
@@ -206,11 +207,11 @@ function Picture(props: PictureProps<Table>) {
     facts.players.every(({ list }) => list.every(({ status }) => status !== "confirm"));
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
+        fill={isForChild ? SCENERY.hill : SCENERY.night}
       />
       <rect
         x={6}

@@ -8,6 +8,7 @@ import {
   Emblem,
   Link,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -26,16 +27,10 @@ function Picture({ facts: { shops }, width, height, messages }: PictureProps<Sta
   const road = 0.86 * height;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       {ISLANDS.map(({ left, span, text, hue }) => (
         <At key={hue} x={left * width}>
-          <rect
-            y={8}
-            width={span * width}
-            height={height - 16}
-            rx={28}
-            style={{ fill: SCENERY.sand }}
-          />
+          <Scenery y={8} width={span * width} height={height - 16} rx={28} fill={SCENERY.sand} />
           <Text
             x={(span * width) / 2}
             y={0.12 * height}

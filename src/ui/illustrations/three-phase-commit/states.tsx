@@ -9,6 +9,7 @@ import {
   Explained,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -98,7 +99,7 @@ function Picture(props: PictureProps<States>) {
   const isSplit = shops.some(({ isMissing }) => isMissing);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       {!isNarrow && <Commentary {...props} />}
       {moves.map(([from, to, label]) => (
         <Explained

@@ -7,6 +7,7 @@ import {
   Explained,
   Handle,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -96,13 +97,8 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
   const scale = Math.min(ground / 150, width / 620);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.dawn }} />
-      <rect
-        y={ground - 14}
-        width={width}
-        height={height - ground + 14}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} fill={SCENERY.dawn} />
+      <Scenery y={ground - 14} width={width} height={height - ground + 14} fill={SCENERY.grass} />
       {!isTall && <Runners facts={facts} width={width} height={ground} />}
       {ENDS.map(({ end, name, hue, prop }, i) => (
         <At key={end} x={(width * (i + 0.5)) / ENDS.length} y={ground}>

@@ -7,6 +7,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -23,7 +24,7 @@ function Picture({ facts: { generals, received }, width, height }: PictureProps<
   const row = (height - 44) / MESSAGES.length;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
       {MESSAGES.map((name, number) => {
         const isKnown = number <= received;
         const end = left + (number + 1) * step + core;

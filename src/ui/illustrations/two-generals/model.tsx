@@ -6,6 +6,7 @@ import {
   Emblem,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -46,8 +47,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const [scale, font] = width > 500 ? [2.8, 23] : [1.7, 14];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.58 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.58 * height} width={width} height={height} fill={SCENERY.grass} />
       {ASSUMPTIONS.map(({ name, text, words, prop }, i) => (
         <At key={name} x={(width * (2 * i + 1)) / 6} y={0.66 * height}>
           <At scale={scale}>{prop}</At>

@@ -8,6 +8,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -61,8 +62,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (night: number) => left + night * column;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.73 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.73 * height} width={width} height={height} fill={SCENERY.grass} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       <Chip

@@ -12,6 +12,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -87,8 +88,8 @@ function Picture({ width, height }: PictureProps<null>) {
     );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={ground} width={width} height={height - ground} fill={SCENERY.grass} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={side / 2 + 2} y={ground - 0.3 * size}>
         <Person id="g1" size={size} mood={isClientOpen ? "happy" : "sad"} />

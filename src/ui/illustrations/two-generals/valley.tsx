@@ -11,6 +11,7 @@ import {
   Person,
   pushApart,
   SCENERY,
+  Scenery,
   Speech,
   useEnvironment,
   type Drawing,
@@ -62,7 +63,7 @@ function Landscape(props: PictureProps<Valley>) {
   const [top, low] = [field - 0.16 * height, field - 0.07 * height];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isDay ? SCENERY.dawn : SCENERY.night }} />
+      <Scenery width={width} height={height} fill={isDay ? SCENERY.dawn : SCENERY.night} />
       {!isDay &&
         Array.from({ length: STARS }, (_, i) => (
           <path

@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -65,8 +66,8 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
   const isSolved = facts.every(({ vector, sign }) => signOf(mine, vector) === sign);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wood} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.22 * width} y={floor}>
         <Skyline vector={mine} cell={cell} isHappy={isSolved} />

@@ -12,6 +12,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -166,8 +167,8 @@ function Picture(props: Props) {
   const lost = messages.filter(({ fate }) => fate === "lost");
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={desk} width={width} height={height - desk} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={desk} width={width} height={height - desk} fill={SCENERY.sand} />
       {PAIRS.map(([a, b]) => {
         const [from, to, bend] = routeOf(props, a, b);
         const ends = { a: facts.owners[a]!.id, b: facts.owners[b]!.id, from, to };

@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -72,8 +73,8 @@ function Picture(props: Props) {
   const { floor, size, cell } = layoutOf(props);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
-      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.sand} />
       {facts.people.map(({ id, clock }, i) => (
         <At key={id} x={xOf(props, id)} y={floor}>
           <Person id={id} look={i} y={-size / 2} size={size} shirt={hueFor(id)} mood="neutral" />

@@ -7,6 +7,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -52,8 +53,8 @@ function Picture({ width, height }: PictureProps<null>) {
     ]);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} style={{ fill: SCENERY.wood }} />
+      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wood} />
       <At x={0.65 * person} y={0.6 * person}>
         <Person
           id={speaker}

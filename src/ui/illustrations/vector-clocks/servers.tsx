@@ -7,6 +7,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -23,8 +24,8 @@ function Picture({ facts, width, height }: PictureProps<readonly number[]>) {
   const [size, font] = width > 500 ? [64, 20] : [36, 13];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.58 * height} width={width} height={0.42 * height} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.58 * height} width={width} height={0.42 * height} fill={SCENERY.sand} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       {SERVERS.map(({ name, hue }, i) => {
         const [x, entry] = [(width * (2 * i + 1)) / 6, width / 2 + (i - 1) * 4 * font];

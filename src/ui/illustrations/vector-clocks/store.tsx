@@ -12,6 +12,7 @@ import {
   Link,
   Panel,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -117,7 +118,7 @@ function Shop(props: Props) {
   const watched = isStrip && facts.roommates.find(({ isWatched }) => isWatched);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <rect y={height - 22} width={width} height={22} style={{ fill: SCENERY.stone }} />
       {Array.from({ length: STRIPES }, (_, i) => (
         <path
@@ -323,7 +324,7 @@ function Picture(all: Props) {
     );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.grass} />
       {PAIRS.map(([a, b]) => (
         <polyline
           key={a + b}

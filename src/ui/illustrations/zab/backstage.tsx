@@ -14,6 +14,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -74,14 +75,8 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
   const rope = [0.48 * width, 0.58 * width] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       <g strokeWidth={2.5} style={{ stroke: EDGE }}>
         <rect
           x={places[0]! - door}

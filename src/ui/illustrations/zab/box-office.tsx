@@ -11,6 +11,7 @@ import {
   Link,
   Mark,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -237,15 +238,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const newest = shown.findLast(({ from, to }) => !CLIENTS.includes(from) && !CLIENTS.includes(to));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {hasHall && (
         <>
-          <rect
+          <Scenery
             y={ground - 6}
             width={width}
             height={height - ground + 6}
             rx={12}
-            style={{ fill: isForChild ? SCENERY.grass : SCENERY.sand }}
+            fill={isForChild ? SCENERY.grass : SCENERY.sand}
           />
           <At x={width / 2} opacity={hallOpacity}>
             <FrontRow

@@ -8,6 +8,7 @@ import {
   ExampleTag,
   FAINT,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -127,7 +128,7 @@ function Picture({ width, height }: PictureProps<null>) {
   });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path d={`M0 ${height / 2} H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
       <ExampleTag
         x={width > 500 ? 366 : width - 6}

@@ -11,6 +11,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -101,13 +102,13 @@ function Picture({ width, height }: PictureProps<null>) {
   };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery
         y={top + stall.height}
         width={width}
         height={height - top - stall.height}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        fill={SCENERY.sand}
       />
       <ExampleTag x={6} y={16} anchor="start" size={13} />
       <Cheer when={isSolved} />

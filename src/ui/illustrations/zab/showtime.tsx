@@ -1,6 +1,6 @@
 /** This picture puts the history of B, the server that takes over, beside the front row that results from it. */
 import type { BoxOffice } from "../../../protocols/zab/box-office.ts";
-import { Arrow, At, SCENERY, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Arrow, At, SCENERY, Scenery, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 
@@ -11,7 +11,7 @@ function Picture({ facts: { booths, seats, first }, width, height }: PictureProp
   const [booth, row, tall] = isWide ? [170, 470, 170] : [108, 222, 110];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <At x={booth / 2 + 12} y={20}>
         <Booth
           booth={booths[1]!}

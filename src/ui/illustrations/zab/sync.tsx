@@ -8,6 +8,7 @@ import {
   FAINT,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -43,14 +44,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const pitch = width > 500 ? 176 : 124;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={0.43 * height}
-        width={width}
-        height={0.57 * height}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={0.43 * height} width={width} height={0.57 * height} rx={12} fill={SCENERY.sand} />
       <ExampleTag x={width / 2} y={16} />
       <g transform={`translate(${width / 2} 0) scale(${height / HEIGHT})`}>
         {[LEADER, FOLLOWER, BOB].map((column) => (

@@ -13,6 +13,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -54,14 +55,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const action = outcome ? "Try again" : `${NAMES[holder]} leaves`;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       <rect
         x={6}
         y={6}

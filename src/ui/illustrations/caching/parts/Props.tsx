@@ -10,6 +10,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -225,7 +226,7 @@ export function Hall({ width, height, floor }: { width: number; height: number; 
   });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.wall }}
@@ -248,13 +249,13 @@ export function Chalkboard(props: Area & { isDown: boolean; children?: ReactNode
   return (
     <>
       <rect {...area} rx={8} strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }} />
-      <rect
+      <Scenery
         x={x + 7}
         y={y + 24}
         width={width - 14}
         height={height - 31}
         rx={4}
-        style={{ fill: isDown ? SCENERY.stone : SCENERY.hill }}
+        fill={isDown ? SCENERY.stone : SCENERY.hill}
       />
       <g strokeWidth={1.5} style={{ stroke: EDGE }}>
         <rect

@@ -1,4 +1,4 @@
-import { At, color, EDGE, hueOf, SCENERY, shade, SURFACE, Text } from "../../kit/index.ts";
+import { At, color, EDGE, hueOf, SCENERY, Scenery, shade, SURFACE, Text } from "../../kit/index.ts";
 
 /** Draws an airliner from the side, about 120 units long. */
 export function Plane() {
@@ -27,7 +27,7 @@ export function Gate({ gate, width, height }: GateProps) {
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <rect x={-width / 2} width={width} height={height} rx={5} style={{ fill: SCENERY.sky }} />
+        <Scenery x={-width / 2} width={width} height={height} rx={5} fill={SCENERY.sky} />
         <rect
           x={1 - width / 2}
           y={0.8 * height}

@@ -8,6 +8,7 @@ import {
   FAINT,
   hueOf,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   tint,
@@ -32,7 +33,7 @@ export function Street({ width, height }: { readonly width: number; readonly hei
   const lot = width / ROOFS.length;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {ROOFS.map((tall, i) => (
         <g key={i} opacity={0.4}>
           <rect
@@ -74,7 +75,7 @@ export function Cards({
   const row = (height - 6) / rows;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {Array.from({ length: rows }, (_, i) => (
         <rect
           key={i}

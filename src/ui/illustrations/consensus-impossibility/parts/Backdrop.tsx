@@ -1,4 +1,4 @@
-import { SCENERY, tint, useEnvironment } from "../../kit/index.ts";
+import { SCENERY, Scenery, tint, useEnvironment } from "../../kit/index.ts";
 
 interface BackdropProps {
   readonly width: number;
@@ -14,22 +14,22 @@ export function Backdrop({ width, height, horizon }: BackdropProps) {
   const peaks = PEAKS.map((y, i) => `L${(i * width) / 8} ${(0.2 + y) * horizon}`);
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
+        fill={isForChild ? SCENERY.sky : SCENERY.night}
       />
       <path
         d={`M0 ${horizon + 9} ${peaks.join(" ")} V${horizon + 9} Z`}
         style={{ fill: isForChild ? SCENERY.hill : SCENERY.sky }}
       />
-      <rect
+      <Scenery
         y={horizon - 8}
         width={width}
         height={height - horizon + 8}
         rx={12}
-        style={{ fill: isForChild ? SCENERY.grass : tint("blue", 0.07) }}
+        fill={isForChild ? SCENERY.grass : tint("blue", 0.07)}
       />
     </>
   );

@@ -1,6 +1,17 @@
 /** The party's props: the park, a notice board, a calendar page, a dish, the van, and a wall. */
 import type { ReactNode } from "react";
-import { At, color, EDGE, hueOf, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  hueOf,
+  SCENERY,
+  Scenery,
+  SURFACE,
+  Text,
+  tint,
+  type Hue,
+} from "../../kit/index.ts";
 
 /** Each model's color, which its park and its place on the ladder share. */
 export const MODEL_HUES: Record<string, Hue> = {
@@ -21,12 +32,7 @@ export function Park({
 }: Record<"width" | "height" | "horizon", number> & { hue?: Hue | undefined }) {
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: hue ? tint(hue, 0.14) : SCENERY.sky }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={hue ? tint(hue, 0.14) : SCENERY.sky} />
       <path
         d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
         style={{ fill: SCENERY.hill }}

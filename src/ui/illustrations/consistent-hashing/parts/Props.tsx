@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   tint,
   useEnvironment,
@@ -39,7 +40,7 @@ export const lookOf = (epoch: number) => [3, 4, 5, 6, 2, 7, 2, 3][epoch - 1] ?? 
 
 /** Draws the kitchen's wall. */
 export function Wall({ width, height }: { readonly width: number; readonly height: number }) {
-  return <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />;
+  return <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />;
 }
 
 /** Draws a recipe on a plate, or on a child's book, whose rim has its server's color. The rim is dashed while no one serves it. */

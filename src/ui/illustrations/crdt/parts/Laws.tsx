@@ -1,5 +1,5 @@
 /** The three laws of a merge, with a colored card for each replica’s copy. */
-import { At, Emblem, Explained, Panel, SCENERY, Text, type Hue } from "../../kit/index.ts";
+import { At, Emblem, Explained, Panel, SCENERY, Scenery, Text, type Hue } from "../../kit/index.ts";
 
 /** Brackets mark the result of a merge. */
 const LAWS = [
@@ -48,7 +48,7 @@ export function Laws({ width, height }: Readonly<Record<"width" | "height", numb
     const signs = formula.split(" ");
     return (
       <At key={name} y={i * row}>
-        <rect y={3} width={width} height={row - 6} rx={12} style={{ fill: SCENERY.wall }} />
+        <Scenery y={3} width={width} height={row - 6} rx={12} fill={SCENERY.wall} />
         <Text x={width / 2} y={0.19 * row} text={name} size={0.15 * row} />
         <At x={width / 2} y={0.62 * row} scale={Math.min(width / 426, row / 90)}>
           {signs.map((sign, j) => (

@@ -13,6 +13,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -51,13 +52,13 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
         rx={8}
         style={{ fill: shade(status === "up" ? "brown" : "gray") }}
       />
-      <rect
+      <Scenery
         x={spine}
         y={head}
         width={width - spine - 5}
         height={height - head - 5}
         rx={3}
-        style={{ fill: status === "up" ? SCENERY.paper : SCENERY.stone }}
+        fill={status === "up" ? SCENERY.paper : SCENERY.stone}
       />
       <Text
         x={width / 2}
@@ -149,7 +150,7 @@ export function Fold({
   const half = 0.24 * column;
   return (
     <>
-      <rect y={floor} width={width} height={height - floor} rx={6} style={{ fill: SCENERY.wood }} />
+      <Scenery y={floor} width={width} height={height - floor} rx={6} fill={SCENERY.wood} />
       {lines.map(({ version, amount, balance }, i) => {
         const coins = hasFolded ? Math.min(20, Math.ceil(Math.abs(balance) / 10)) : 0;
         const tall = hasFolded ? Math.abs(balance) * scale : 0.6 * floor;

@@ -13,6 +13,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -53,7 +54,7 @@ function Stacks({ bank, width, height }: RoomProps) {
   const half = 0.36 * column;
   return (
     <>
-      <rect y={floor} width={width} height={height - floor} rx={3} style={{ fill: SCENERY.wood }} />
+      <Scenery y={floor} width={width} height={height - floor} rx={3} fill={SCENERY.wood} />
       {bank.accounts.map((account, i) => {
         const { owner, coins, opening } = account;
         const disks = disksOf(account);
@@ -267,12 +268,12 @@ export function Building({
       height={height + 4}
     >
       <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.stone }}>
-        <rect
+        <Scenery
           x={2}
           y={roof}
           width={width - 4}
           height={height - roof - 8}
-          style={{ fill: status === "crashed" ? SCENERY.metal : SCENERY.wall }}
+          fill={status === "crashed" ? SCENERY.metal : SCENERY.wall}
         />
         {columns.map((share) => (
           <rect

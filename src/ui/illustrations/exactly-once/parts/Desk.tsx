@@ -8,6 +8,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   Token,
   type PictureProps,
@@ -59,14 +60,8 @@ export function Desk(props: PictureProps<Street>) {
   const request = nextRequest(props);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={0.58 * height}
-        width={width}
-        height={0.42 * height}
-        rx={12}
-        style={{ fill: SCENERY.wood }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={0.58 * height} width={width} height={0.42 * height} rx={12} fill={SCENERY.wood} />
       <At x={0.74 * width} y={0.3 * height} scale={scale}>
         <Book facts={facts} />
       </At>

@@ -1,7 +1,7 @@
 /** The diagram at full size. In two beats, the learner can move its cut. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, Chip, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { At, Chip, SCENERY, Scenery, Text, type PictureProps } from "../../kit/index.ts";
 import { Cheer } from "../../kit/Cheer.tsx";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
@@ -90,11 +90,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        style={{ fill: isPerfectCrime ? SCENERY.dawn : SCENERY.sky }}
-      />
+      <Scenery width={width} height={height} fill={isPerfectCrime ? SCENERY.dawn : SCENERY.sky} />
       <Text
         x={12}
         y={band / 2}

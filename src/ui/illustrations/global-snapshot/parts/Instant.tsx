@@ -1,7 +1,7 @@
 /** A vertical line that the learner drags along the diagram, to compare the real balances with the photos. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, Chip, color, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
+import { At, Chip, color, SCENERY, Scenery, Text, type PictureProps } from "../../kit/index.ts";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
 import { balanceBefore } from "./balance-before.ts";
@@ -28,7 +28,7 @@ export function Instant({ facts, width, height, time }: PictureProps<Town>) {
   const isDone = audit.total !== null;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <At scale={zoom}>
         <Diagram
           facts={{ ...facts, diagram: { ...diagram, messages } }}

@@ -1,4 +1,4 @@
-import { At, Bubble, EDGE, ExampleTag, SCENERY, SURFACE, Text } from "../../kit/index.ts";
+import { At, Bubble, EDGE, ExampleTag, SCENERY, Scenery, SURFACE, Text } from "../../kit/index.ts";
 import { Bank } from "./Bank.tsx";
 import { Coin } from "./Pipe.tsx";
 
@@ -22,8 +22,8 @@ export function Pair({
   const [scale, font] = width > 500 ? [1.25, 21] : [0.8, 14];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
-      <rect y={0.55 * height} width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery y={0.55 * height} width={width} height={height} fill={SCENERY.grass} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       {["p", "q"].map((id, i) => (

@@ -1,5 +1,5 @@
 /** Two sloping stands on either side of the stage, with one dot per fan. */
-import { At, color, SCENERY, tint, useEnvironment, type Hue } from "../../kit/index.ts";
+import { At, color, SCENERY, Scenery, tint, useEnvironment, type Hue } from "../../kit/index.ts";
 import { Snowman, Stage } from "./Venue.tsx";
 
 const [COLUMNS, ROWS] = [32, 16];
@@ -31,8 +31,8 @@ export function Stadium({ seats, hue, width, height }: StadiumProps) {
   );
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={height - pitch} width={width} height={pitch} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={height - pitch} width={width} height={pitch} fill={SCENERY.grass} />
       <path
         d={stands.join(" ")}
         strokeWidth={2}

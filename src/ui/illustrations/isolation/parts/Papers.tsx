@@ -11,6 +11,7 @@ import {
   Explained,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -103,13 +104,13 @@ export function Whiteboard({
         strokeWidth={2}
         style={{ fill: SCENERY.metal, stroke: EDGE }}
       />
-      <rect
+      <Scenery
         x={6 - width / 2}
         y={1.7 * size}
         width={width - 12}
         height={height - 1.7 * size - 6}
         rx={3}
-        style={{ fill: isDown ? SCENERY.stone : SURFACE }}
+        fill={isDown ? SCENERY.stone : SURFACE}
       />
       {isForChild && (
         <path

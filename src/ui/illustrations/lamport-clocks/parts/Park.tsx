@@ -1,5 +1,5 @@
 /** The park behind a space-time diagram: a lawn, and a trail on which each person's footprints reach up to the present. */
-import { color, Emblem, SCENERY } from "../../kit/index.ts";
+import { color, Emblem, SCENERY, Scenery } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
@@ -47,9 +47,9 @@ export function Park(props: TrailProps) {
   const start = isLarge ? 152 : 90;
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} fill={SCENERY.grass} />
       <rect y={ground} width={width} height={height - ground} style={{ fill: SCENERY.paper }} />
-      <rect width={start} height={ground} style={{ fill: SCENERY.wall }} />
+      <Scenery width={start} height={ground} fill={SCENERY.wall} />
       {people.map(({ id }) => (
         <Trail key={id} id={id} start={start} {...props} />
       ))}

@@ -1,4 +1,4 @@
-import { At, EDGE, SCENERY, SURFACE } from "../../kit/index.ts";
+import { At, EDGE, SCENERY, Scenery, SURFACE } from "../../kit/index.ts";
 
 /** Draws a sailboat, whose jib can make way for a passenger. The origin is the middle of its deck. */
 export function Sailboat({
@@ -22,7 +22,7 @@ export function Coasts({ width, height, coast }: Record<"width" | "height" | "co
     `M12 0 H${x} q10 ${height / 8} 0 ${height / 4} t0 ${height / 4} t0 ${height / 4} t0 ${height / 4} H12 q-12 0 -12 -12 V12 q0 -12 12 -12`;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.water }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       {[0.06, 0.2, 0.42, 0.55, 0.74, 0.93].map((y, i) => (
         <path
           key={y}

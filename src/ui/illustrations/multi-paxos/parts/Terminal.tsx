@@ -9,6 +9,7 @@ import {
   Head,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   SURFACE,
   Text,
@@ -123,7 +124,7 @@ export function Terminal({
   const half = isWide ? 32 : 21;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {isWide && (
         <At x={width / 2} y={height / 2 + 2} scale={height / 100}>
           {isForChild ? (

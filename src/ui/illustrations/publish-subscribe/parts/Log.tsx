@@ -12,6 +12,7 @@ import {
   Handle,
   hueOf,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -132,13 +133,13 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           style={{ fill: tint("bad", 0.2) }}
         />
       )}
-      <rect
+      <Scenery
         x={left - 4}
         y={floor}
         width={width - left - 2}
         height={height > 100 ? 7 : 3}
         rx={2}
-        style={{ fill: SCENERY.wood }}
+        fill={SCENERY.wood}
       />
       <Text
         x={left / 2}

@@ -11,6 +11,7 @@ import {
   Head,
   hueOf,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -325,14 +326,8 @@ export function Tour({ facts, layout: { floor, width, height, isWide } }: FrontP
   ];
   return (
     <>
-      <rect
-        y={floor + 2}
-        width={width}
-        height={height - floor - 2}
-        rx={12}
-        style={{ fill: SCENERY.sky }}
-      />
-      <rect y={road} width={width} height={height - road} rx={10} style={{ fill: SCENERY.stone }} />
+      <Scenery y={floor + 2} width={width} height={height - floor - 2} rx={12} fill={SCENERY.sky} />
+      <Scenery y={road} width={width} height={height - road} rx={10} fill={SCENERY.stone} />
       <path d={`M8 ${road} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
       {stops.map(([city, emblem]) => (
         <At key={city} x={xOf(city)} y={road}>

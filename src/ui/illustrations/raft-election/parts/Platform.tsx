@@ -1,4 +1,4 @@
-import { SCENERY } from "../../kit/index.ts";
+import { SCENERY, Scenery } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 
 const PENNANTS = [SCENERY.velvet, SCENERY.paper, SCENERY.sky];
@@ -15,13 +15,7 @@ export function Platform({
   const side = width / count;
   return (
     <>
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       {hasBunting &&
         Array.from({ length: count }, (_, i) => (
           <path

@@ -10,6 +10,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
@@ -35,12 +36,12 @@ function Hall({ city, hasFans, hasStar, width, height }: HallProps) {
   const cheer = isForChild ? "Hooray!" : "Encore!";
   return (
     <>
-      <rect
+      <Scenery
         x={-half}
         width={width}
         height={height}
         rx={10}
-        style={{ fill: hasFans ? (isForChild ? SCENERY.sky : SCENERY.night) : SCENERY.stone }}
+        fill={hasFans ? (isForChild ? SCENERY.sky : SCENERY.night) : SCENERY.stone}
       />
       {hasFans && !isForChild && (
         <path
@@ -115,7 +116,7 @@ export function Showtime({ facts, width, height }: PictureProps<Assembly>) {
   const room = (width + 6) / cities.length;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       {cities.map((city, i) => (
         <At key={city} x={(i + 0.5) * room - 3}>
           <Hall

@@ -1,5 +1,5 @@
 /** The landscape and the signs that the saga's pictures share. */
-import { At, Chip, color, EDGE, SCENERY, SURFACE, type Hue } from "../../kit/index.ts";
+import { At, Chip, color, EDGE, SCENERY, Scenery, SURFACE, type Hue } from "../../kit/index.ts";
 
 interface LandProps {
   readonly width: number;
@@ -11,7 +11,7 @@ interface LandProps {
 export function Land({ width, height, ground }: LandProps) {
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <path
         d={`M0 ${ground - 24} Q${width / 4} ${ground - 56} ${width / 2} ${ground - 28} T${width} ${ground - 34} V${height} H0 Z`}
         style={{ fill: SCENERY.grass }}

@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -42,7 +43,7 @@ export const seconds = (time: number): string => `${Number((time / 1e6).toFixed(
 export function Room({ width, height }: { readonly width: number; readonly height: number }) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path
         d={`M0 ${height - 30} H${width} v18 q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.sand }}

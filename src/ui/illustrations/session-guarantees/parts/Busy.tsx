@@ -8,6 +8,7 @@ import {
   Link,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -49,7 +50,7 @@ export function Busy({ facts, width, height, messages }: PictureProps<BusyStreet
     Object.fromEntries(entries.map((entry): [string, Hue] => [entry, "warning"]));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect
         y={ground - 12}
         width={width}

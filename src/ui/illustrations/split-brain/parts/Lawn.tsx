@@ -1,5 +1,5 @@
 import type { ComponentProps } from "react";
-import { At, SCENERY, useEnvironment } from "../../kit/index.ts";
+import { At, SCENERY, Scenery, useEnvironment } from "../../kit/index.ts";
 import { Yard } from "./Yard.tsx";
 
 type LawnProps = Omit<ComponentProps<typeof Yard>, "size"> & { readonly height: number };
@@ -14,11 +14,11 @@ export function Lawn({ height, ...yard }: LawnProps) {
   const fence = fenceLine(width);
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
+        fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
       <path
         d={`M0 ${fence + 6} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}

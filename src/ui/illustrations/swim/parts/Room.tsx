@@ -1,16 +1,16 @@
 /** The backdrop that all of the game's pictures share. */
-import { EDGE, SCENERY, useEnvironment } from "../../kit/index.ts";
+import { EDGE, SCENERY, Scenery, useEnvironment } from "../../kit/index.ts";
 
 /** Draws the room, with a table that fills it. */
 export function Room({ width, height }: { readonly width: number; readonly height: number }) {
   const { isForChild } = useEnvironment();
   return (
     <g>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={14}
-        style={{ fill: isForChild ? SCENERY.hill : SCENERY.night }}
+        fill={isForChild ? SCENERY.hill : SCENERY.night}
       />
       <rect
         x={6}

@@ -1,6 +1,6 @@
 /** A small piece of the street, for pictures that compare several cases. */
 import type { Shop } from "../../../../protocols/two-phase-commit/street.ts";
-import { At, SCENERY } from "../../kit/index.ts";
+import { At, SCENERY, Scenery } from "../../kit/index.ts";
 import { Storefront } from "./Storefront.tsx";
 
 const NAMES = ["Hall", "Bakery", "Band"];
@@ -14,13 +14,13 @@ interface Size {
 export function Backdrop({ width, height, ground }: Size & { readonly ground: number }) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={ground - 20}
         width={width}
         height={height - ground + 20}
         rx={12}
-        style={{ fill: SCENERY.sand }}
+        fill={SCENERY.sand}
       />
       <path
         d={`M0 ${ground} v-34 q${width / 4} -16 ${width / 2} 0 t${width / 2} 0 v34 Z`}

@@ -5,6 +5,7 @@ import {
   color,
   Panel,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -32,7 +33,7 @@ function Backdrop({ width, height }: PictureProps<Street>) {
   const [horizon, road] = [desk[1] + DESK_HEIGHT - 14, top + shopHeight];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       {isFull && (
         <path
           d={`M0 ${horizon + 10} Q${width / 2} ${horizon - 24} ${width} ${horizon + 10} V${height} H0 Z`}
@@ -40,7 +41,7 @@ function Backdrop({ width, height }: PictureProps<Street>) {
           style={{ fill: SCENERY.grass }}
         />
       )}
-      <rect y={road} width={width} height={height - road} style={{ fill: SCENERY.sand }} />
+      <Scenery y={road} width={width} height={height - road} fill={SCENERY.sand} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   color,
   Handle,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -33,7 +34,7 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
   const written = texts.filter(({ to }) => to === shopper);
   return (
     <>
-      <rect width={width} height={top} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={top} fill={SCENERY.wall} />
       {facts.roommates.slice(1).map((who) => (
         <At key={who.id} y={rows[who.id]!}>
           <path

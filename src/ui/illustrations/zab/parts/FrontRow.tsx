@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -92,12 +93,12 @@ export function FrontRow({ seats, first, width, height, isSecret, gaps }: FrontR
   const folds = Math.round(width / 30);
   return (
     <>
-      <rect
+      <Scenery
         x={-width / 2}
         width={width}
         height={height}
         rx={8}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
+        fill={isForChild ? SCENERY.sky : SCENERY.night}
       />
       {Array.from({ length: folds }, (_, i) => (
         <path
