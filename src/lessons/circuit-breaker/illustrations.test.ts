@@ -1,4 +1,5 @@
 /** Tests the facts that the pictures of the store draw at the lesson's decisive moments. */
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -32,6 +33,16 @@ test.each([
   ["8-lazy-retry-budget", { served: 75, failed: 30 }],
 ])("the totals of %s count every client’s requests", (run, facts) => {
   expect(figureOf(play(scenario, `${run}.txt`, 20), "totals")).toMatchObject({ facts });
+});
+
+test.each([
+  ["500ms", { failedTrials: 3 }],
+  ["10s", { failedTrials: 0, needless: 0 }],
+  ["15s", { failedTrials: 0, needless: 9 }],
+])("an open time of %s has its own cost", (openTime, facts) => {
+  const script = readFileSync(new URL("runs/6-open-time.txt", import.meta.url), "utf8");
+  const run = play(scenario, script.replace("seed 1", `seed 1\nset open-time ${openTime}`), 24);
+  expect(figureOf(run, "outage")).toMatchObject({ facts });
 });
 
 test("the storefront shows one client, but the whole queue", () => {

@@ -42,9 +42,9 @@ export const lab: LabGuide = {
       text: {
         five: "When too many notes bring nothing back, a teacher takes a break. Every so often, she sends just one to see if Chef Sam is awake.",
         student:
-          "A breaker opens when half of its last ten attempts have failed. It then rejects requests immediately and lets one trial request through after 2 seconds.",
+          "A breaker opens when half of its last ten attempts have failed. It then rejects requests immediately and lets one trial request through after its open time.",
         expert:
-          "Each breaker tracks its last ten attempts and opens at 50% failures. After a 2 s sleep window, it goes [half-open](term:half-open), and only the trial’s response can close it.",
+          "Each breaker tracks its last ten attempts and opens at 50% failures. After its sleep window, it goes [half-open](term:half-open), and only the trial’s response can close it.",
       },
     },
     {
@@ -103,7 +103,7 @@ export const lab: LabGuide = {
       text: {
         five: "If half of her last ten notes bring nothing back, a teacher takes a break. Then she sends just one to see if Chef Sam has caught up.",
         student:
-          "A breaker opens when half of its last ten attempts have failed. It rejects requests for 2 seconds so that the server can catch up, and closes when a trial request succeeds.",
+          "A breaker opens when half of its last ten attempts have failed. It rejects requests for a while so that the server can catch up, and closes when a trial request succeeds.",
         expert:
           "While the breakers are open, the queue drains at the full service rate μ instead of μ − λ. A breaker can’t tell overload from message loss, so a lossy network can open it too.",
       },

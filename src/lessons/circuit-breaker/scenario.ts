@@ -2,7 +2,16 @@
  * Three front ends, each with its own users, share one server. Retries can sustain an overload long after its cause is
  * gone, and the callers defend against that with breakers, retry budgets, and jitter.
  */
-import { lesson, SECOND, uniformMs, DEFAULT_FAULTS, type NodeId, type Position } from "#sdk";
+import {
+  lesson,
+  numberOf,
+  SECOND,
+  uniformMs,
+  DEFAULT_FAULTS,
+  type Choices,
+  type NodeId,
+  type Position,
+} from "#sdk";
 import * as invariants from "../../protocols/circuit-breaker/invariants.ts";
 import { loadAndGoodput } from "../../protocols/circuit-breaker/metrics.ts";
 import {
@@ -10,7 +19,9 @@ import {
   callingNodes,
   callingTimers,
 } from "../../protocols/circuit-breaker/nodes.ts";
+import { outage } from "../../protocols/circuit-breaker/outage.ts";
 import { usersServed } from "../../protocols/circuit-breaker/progress.ts";
+import { CALLER } from "../../protocols/circuit-breaker/state.ts";
 import { callingLegend, callingRenderers } from "../../protocols/circuit-breaker/view.ts";
 import {
   bulkhead,
@@ -34,10 +45,24 @@ const layout: Readonly<Record<NodeId, Position>> = {
   s1: { x: 0.86, y: 0.24 },
 };
 
+function variantOf({ "open-time": openTime = "2s" }: Choices) {
+  const config = { ...callerConfig, sleepWindow: numberOf(openTime) };
+  return {
+    nodes: callingNodes.map((node) => (node.kind === CALLER ? { ...node, config } : node)),
+    monitors: [
+      invariants.goodputReturns,
+      invariants.retriesBounded,
+      invariants.retriesSpread,
+      usersServed(config),
+    ],
+  };
+}
+
 export const scenario = lesson({
   id: "circuit-breaker",
   emblems: { server: "shopping-bags" },
-  nodes: callingNodes,
+  ...variantOf({}),
+  variant: variantOf,
   layout,
   portrait: {
     c1: { x: 0, y: 0.05 },
@@ -80,6 +105,11 @@ export const scenario = lesson({
     queue: "pile",
     timeout: "too slow",
     Page: "Pancake",
+    "Got the page": "Got a pancake",
+    "Waited for an error": "Waited for nothing",
+    "back up": "awake",
+    "Open time": "Break time",
+    "How long should the breaker stay open?": "How long should the break be?",
     Closed: "Go",
     Open: "Stop",
     "Half-open": "Testing",
@@ -102,12 +132,6 @@ export const scenario = lesson({
     "retries-bounded": ["Too many retries", "Too many notes!"],
     "retries-spread": ["Retries went out in a herd", "The notes all came together!"],
   },
-  monitors: [
-    invariants.goodputReturns,
-    invariants.retriesBounded,
-    invariants.retriesSpread,
-    usersServed(callerConfig),
-  ],
   metrics: [
     loadAndGoodput,
     store,
@@ -117,6 +141,7 @@ export const scenario = lesson({
     worstCase,
     bulkhead,
     totals,
+    outage,
     ...examples,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0 },

@@ -10,7 +10,7 @@ export const rules: readonly Rule[] = [
     label: "breaker",
     eli5: "When too many notes bring nothing back, a teacher takes a break and then sends just one. Without this rule, the chef’s pile keeps growing.",
     expert:
-      "Opens when half of the last ten attempts fail, rejects requests for a 2 s sleep window, and then allows one trial. Without it, clients keep the queue full of attempts that will time out, so the server recovers slowly or never.",
+      "Opens when half of the last ten attempts fail, rejects requests for a sleep window (2 s by default), and then allows one trial. Without it, clients keep the queue full of attempts that will time out, so the server recovers slowly or never.",
     source: "Nygard 2007, Release It!, Circuit Breaker",
     realWorld:
       "Netflix’s Hystrix popularized the pattern. By default, it opens when half of at least 20 calls in 10 s fail, and it allows one trial after 5 s. On September 20, 2015, DynamoDB’s storage servers kept retrying against an overloaded metadata service, which recovered only after operators paused those requests nearly three hours later.",
@@ -75,6 +75,19 @@ export const parameters: readonly Parameter[] = [
       { value: "0", label: "0" },
     ],
     range: integerRange(0, 10),
+  },
+  {
+    id: "open-time",
+    label: "Open time",
+    help: "How long an open breaker rejects requests before it allows a trial.",
+    values: [
+      { value: "2s", label: "2 s" },
+      { value: "500ms", label: "0.5 s" },
+      { value: "5s", label: "5 s" },
+    ],
+    range: { min: "500ms", max: "15s" },
+    atStart: true,
+    excludeFromSearch: true,
   },
   // The load setting controls the request rate, so this one is only a switch.
   {

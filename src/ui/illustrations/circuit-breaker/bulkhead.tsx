@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
 } from "../kit/index.ts";
@@ -89,7 +90,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const waves = ` q${width / 24} 12 ${width / 12} 0`.repeat(12);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       {DAYS.map(({ title, isFrozen, right, wrong }, row) => {
         const isRight = turnedAway(dial.value, isFrozen) === 0;
         return (

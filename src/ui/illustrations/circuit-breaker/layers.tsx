@@ -13,6 +13,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -61,14 +62,8 @@ function Picture({ width, height }: PictureProps<null>) {
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={street}
-        width={width}
-        height={height - street}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={street} width={width} height={height - street} rx={12} fill={SCENERY.sand} />
       {goals.map(([text, isMet], i) => (
         <Chip
           key={text}

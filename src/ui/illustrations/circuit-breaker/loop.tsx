@@ -8,6 +8,7 @@ import {
   Envelope,
   Person,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
   type Point,
@@ -37,7 +38,7 @@ function Picture({ facts: { queued, rates, config, speed }, width, height }: Pic
   const arrow = { hue: "bad", width: 0.4 * size, bend: size } as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <At {...place(0.13, 0.1)} opacity={speed < 1 ? 1 : 0.35}>
         <Emblem name="snail" size={3 * size} />
       </At>

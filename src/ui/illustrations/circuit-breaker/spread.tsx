@@ -8,6 +8,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -51,7 +52,7 @@ function Picture({ width, height }: PictureProps<null>) {
         Math.max(0, level - WORKERS) * Math.min(1, 3.6 / Math.max(1, extra)));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Cheer when={!problem} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       <Panel

@@ -12,6 +12,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -20,8 +21,9 @@ import {
 } from "../kit/index.ts";
 import { Backoffs } from "./parts/Backoffs.tsx";
 import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
+import { DEFENSES, Defenses } from "./parts/Defenses.tsx";
 import { Demand, DEMAND } from "./parts/Demand.tsx";
-import { Switch, Warehouse } from "./parts/Floor.tsx";
+import { Bunting, Switch, Warehouse } from "./parts/Floor.tsx";
 import { Plan } from "./parts/Plan.tsx";
 import { remarkOn, Shoppers } from "./parts/Shoppers.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
@@ -49,8 +51,9 @@ function withCounts(messages: PictureProps<Store>["messages"]) {
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
   const { clients, herd, isBusy, past, queued, trip } = props.facts;
-  const { isLab } = useEnvironment();
+  const { isLab, isOffered } = useEnvironment();
   const { breaker, endings, waiting } = clients[0]!;
+  if (DEFENSES.some(({ label }) => isOffered(label))) return <Defenses {...props} />;
   if (!isLab && past.some(({ length }) => length > STORM)) return <Load {...props} />;
   // The other two states don't matter until the breaker has opened.
   if (breaker !== null) return trip.failures > 0 ? <States {...props} /> : <Tally {...props} />;
@@ -115,8 +118,9 @@ function Picture(props: PictureProps<Store>) {
     (one) => !held.includes(one) && !(hasTrash && one.fate === "arrived"),
   );
   // A learner who plays the breaker can't see the server until it closes again, or after a wrong choice.
+  const isBreaker = you !== null && isCloseUp;
   const isServerShown =
-    you === null ||
+    !isBreaker ||
     clients[0]!.breaker === null ||
     (facts.trip.failures > 0 && clients[0]!.breaker === "closed");
   const piled = {
@@ -126,18 +130,19 @@ function Picture(props: PictureProps<Store>) {
   };
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={props.height} fill={SCENERY.sky} />
       {clients.map(({ id }, i) => (
-        <rect
+        <Scenery
           key={id}
-          x={4}
           y={pitch * (i + 0.5) + 0.4 * person}
-          width={width - 8}
-          height={pitch / 2 - 0.4 * person}
-          rx={5}
-          style={{ fill: SCENERY.sand }}
+          width={width}
+          height={
+            (i < clients.length - 1 ? pitch / 2 : props.height - pitch * (i + 0.5)) - 0.4 * person
+          }
+          fill={SCENERY.sand}
         />
       ))}
+      {isCloseUp && hasDesk && <Bunting width={dock + 4} />}
       {isForChild && isCloseUp && ((hasDesk && !isBusy) || facts.loss > 0) && (
         <Emblem
           name="deciduous-tree"
@@ -161,7 +166,7 @@ function Picture(props: PictureProps<Store>) {
       {clients.map((client, i) => {
         const { id, budget, waiting, endings } = client;
         // A learner who never opens plays a run without a breaker.
-        const breaker = client.breaker ?? (you === id ? "closed" : null);
+        const breaker = client.breaker ?? (isBreaker ? "closed" : null);
         const last = endings.at(-1);
         const isRejecting =
           (breaker === "open" || (breaker === "halfOpen" && !isBusy)) &&
@@ -323,7 +328,7 @@ function Picture(props: PictureProps<Store>) {
       )}
       {hasDesk && (
         <At y={deskY}>
-          <Panel x={1} y={0} width={width - 2} height={box.desk} />
+          <Panel x={2} y={0} width={width - 4} height={box.desk - 1} />
           {!isPlanning && <Chart {...props} facts={piled} height={box.desk} />}
         </At>
       )}

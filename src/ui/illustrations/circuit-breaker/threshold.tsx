@@ -7,6 +7,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -46,7 +47,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const tall = 0.38 * height;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {DAYS.map(({ title, attempts, shouldOpen, right, wrong }, row) => {
         const failures = attempts.split("").map((mark) => mark === "x");
         const isOpen = opensOn(attempts);

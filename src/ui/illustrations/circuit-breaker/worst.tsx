@@ -1,6 +1,6 @@
 /** The server's work on a normal day and in a storm, as attempts stacked against its capacity. */
 import type { WorstCase } from "../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, EDGE, Envelope, Person, SCENERY, Text, tint } from "../kit/index.ts";
+import { At, Chip, EDGE, Envelope, Person, SCENERY, Scenery, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { hueFor } from "./parts/Charts.tsx";
 
@@ -17,8 +17,8 @@ function Picture({ facts: { attempts, load }, width, height }: PictureProps<Wors
   const pitch = Math.min(1.4 * row, 0.058 * width);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect y={floor} width={width} height={height - floor} rx={8} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={8} fill={SCENERY.sand} />
       <rect width={width} height={limit} rx={12} style={{ fill: tint("bad", 0.12) }} />
       <Text
         x={0.58 * width}

@@ -6,9 +6,9 @@ import {
   color,
   EDGE,
   Emblem,
-  Envelope,
   Explained,
   FAINT,
+  Head,
   hueOf,
   Mark,
   SCENERY,
@@ -137,13 +137,11 @@ export function Load({ facts, width, height, time }: Props) {
       style={{ fill: color(hue) }}
     />
   );
+  const size = width > 500 ? 15 : 13;
   const hue = queued > (capacity * config.timeout) / SECOND ? "bad" : "blue";
   return (
     <>
-      <Text x={left} y={13} text="s1’s queue over time" anchor="start" size={13} />
-      {width > 500 && !isForChild && (
-        <Text x={right} y={13} text={`peak: ${peak}`} anchor="end" size={13} hue={hue} />
-      )}
+      <Text x={left} y={14} text="s1’s queue over time" anchor="start" size={size} />
       {slow.length > 0 && (
         <>
           <path
@@ -172,9 +170,9 @@ export function Load({ facts, width, height, time }: Props) {
         ))}
       <Text
         x={start}
-        y={13}
+        y={14}
         anchor="start"
-        size={13}
+        size={size}
         text={
           isForChild
             ? "Notes"
@@ -202,13 +200,13 @@ export function Load({ facts, width, height, time }: Props) {
         x={start}
         y={0.68 * height}
         anchor="start"
-        size={13}
+        size={size}
         hue={rates.served === 0 ? "bad" : 2 * rates.served < rates.first ? "warning" : "good"}
         text={
           isForChild
             ? "Pancakes eaten"
             : width > 500
-              ? `Served in time (goodput): ${rates.served} per second`
+              ? `Goodput: ${rates.served} per second`
               : `Goodput: ${rates.served}/s`
         }
       />
@@ -219,7 +217,7 @@ export function Load({ facts, width, height, time }: Props) {
 
 const SLOTS = [1, 2, 3, 4];
 
-/** Stacks up the retries that arrive in each 0.2 s, which is how long a worker takes. */
+/** Stacks up the shoppers whose retries arrive in each 0.2 s, which is how long a worker takes. */
 export function Herd({ facts: { herd, config, queued }, width, height }: Props) {
   const { isForChild } = useEnvironment();
   const base = height - 24;
@@ -247,7 +245,7 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
         x={10}
         y={line - 11}
         anchor="start"
-        text={`${config.workers} workers can take this many`}
+        text={`Room for ${config.workers} at a time`}
         hue="good"
         size={width > 500 ? 15 : 13}
       />
@@ -259,17 +257,18 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
         return (
           <At key={slot} x={(width * (slot - 0.5)) / SLOTS.length} y={base}>
             {Array.from({ length: Math.min(9, count) }, (_, i) => (
-              <Envelope
+              <Head
                 key={i}
-                x={count > 1 ? 1.06 * size * ((i % 2) - 0.5) : 0}
-                y={-pitch * (Math.floor(i / 2) + 0.5)}
-                size={size}
-                hue={hueFor(true)}
+                x={count > 1 ? 1.3 * pitch * ((i % 2) - 0.5) : 0}
+                y={-pitch * (Math.floor(i / 2) + 0.45)}
+                size={0.92 * pitch}
+                look={3 * slot + i}
+                mood={i < config.workers ? "happy" : "sad"}
               />
             ))}
             {count > config.workers && (
               <Chip
-                x={(slot > 3 ? -1 : 1) * (size + 10)}
+                x={(slot > 3 ? -1 : 1) * (1.3 * pitch + 6)}
                 y={-3.9 * pitch}
                 anchor={slot > 3 ? "end" : "start"}
                 text={`${count - config.workers} ${width > 500 ? "have to " : ""}wait`}
@@ -279,7 +278,7 @@ export function Herd({ facts: { herd, config, queued }, width, height }: Props) 
               />
             )}
             {!isForChild && (
-              <Text y={13} text={`0.${2 * slot - 1}–0.${2 * slot} s`} size={13} hue="gray" />
+              <Text y={13} text={`${(slot - 1) / 5}–${slot / 5} s`} size={13} hue="gray" />
             )}
           </At>
         );

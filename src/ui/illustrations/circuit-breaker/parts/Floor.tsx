@@ -42,6 +42,21 @@ export function Switch({ state, length }: { state: string; length: number }) {
   );
 }
 
+const FLAGS = [SCENERY.sun, SCENERY.velvet, SCENERY.grass, SCENERY.water];
+
+/** Draws the sale's string of flags, which hangs from the top left corner. */
+export function Bunting({ width }: { readonly width: number }) {
+  const count = Math.floor(width / 34);
+  const sagAt = (i: number) => 6 + (56 * i * (count - i)) / count ** 2;
+  return Array.from({ length: count }, (_, i) => (
+    <path
+      key={i}
+      d={`M${(width * i) / count} ${sagAt(i)} L${(width * (i + 1)) / count} ${sagAt(i + 1)} l${-width / count / 2} 22 Z`}
+      style={{ fill: FLAGS[i % FLAGS.length], stroke: EDGE }}
+    />
+  ));
+}
+
 /** Draws a worker as a gear, or as a child's pan. It has the color of its attempt, or it's gray while it's idle. */
 function Worker({ job }: { job: Store["workers"][number] }) {
   const paint = job === null ? SCENERY.metal : color(hueFor(job));
@@ -115,12 +130,14 @@ export function Warehouse({
           size={0.6 * Math.min(across, tall)}
         />
       )}
-      {isCalm &&
+      {status === "up" &&
+        speed === 1 &&
+        !isOverloaded &&
         !isForChild &&
         GOODS.map((name, i) => (
           <At
             key={name}
-            opacity={isBusy && queued > 0 ? 0.35 : 1}
+            opacity={isBusy && queued > 0 ? 0.5 : 1}
             x={left + (across * ((i % 3) + 0.5)) / 3}
             y={floor - tall * (0.8 - 0.25 * Math.floor(i / 3))}
           >
@@ -194,7 +211,10 @@ export function Warehouse({
             size={size}
           />
         )}
-        {speed < 1 && (
+        {status === "crashed" && !isForChild && (
+          <Emblem name="collision" y={0.45 * tall} size={0.5 * Math.min(across, tall)} />
+        )}
+        {speed < 1 && status !== "crashed" && (
           <Explained as="Slowdown: Catalog is running below full speed">
             <Emblem name="snail" y={0.35 * tall} size={0.3 * tall} />
           </Explained>
