@@ -6,6 +6,7 @@ import {
   color,
   Crown,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -31,14 +32,8 @@ function Picture({ facts, width, height }: PictureProps<Track>) {
   });
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.grass }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.grass} />
       {members.map(({ id, rank }) => (
         <g key={id}>
           <rect {...barOf(rank, rank)} width={pitch + 0.5} style={{ fill: tint("orange", 0.35) }} />

@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -146,7 +147,7 @@ function Picture({ facts, width, height }: PictureProps<Grid>) {
   const { left, top, column, row, size } = plan;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Text x={left / 2} y={top - size} text="from" hue="gray" size={size} />
       {members.map((member, i) => (
         <g key={member.id}>

@@ -10,6 +10,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -112,7 +113,7 @@ function Picture({ width, height }: PictureProps<null>) {
       : "Both sides can still pay";
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={8} y={font + 5} anchor="start" size={13} />
       <Text
         x={width - 12}

@@ -9,6 +9,7 @@ import {
   Emblem,
   ExampleTag,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -27,7 +28,7 @@ const RANKS = [1, 2, 3, 4, 5, 6];
 const WORST = 21;
 
 /** The ring's center and radii, its seats' radius, the gap before its orbits, and each orbit's width. */
-const WIDE = { cx: 458, cy: 221, rx: 210, ry: 176, seat: 34, gap: 62, orbit: 12 };
+const WIDE = { cx: 458, cy: 221, rx: 210, ry: 176, seat: 36, gap: 64, orbit: 12 };
 const NARROW = { cx: 185, cy: 186, rx: 150, ry: 116, seat: 23, gap: 40, orbit: 8 };
 
 function Picture({ width, height }: PictureProps<null>) {
@@ -61,7 +62,7 @@ function Picture({ width, height }: PictureProps<null>) {
 
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       <ellipse
         {...{ cx, cy, rx, ry }}
         strokeWidth={seat}

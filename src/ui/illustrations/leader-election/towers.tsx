@@ -5,6 +5,7 @@ import {
   Crown,
   EDGE,
   SCENERY,
+  Scenery,
   tint,
   Token,
   useEnvironment,
@@ -43,7 +44,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.wall }}
@@ -97,6 +98,20 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             time={time}
             isHidden={viewer !== null && viewer !== member.id}
           />
+          {/* A crashed leader's crown lies beside it for as long as the job is vacant and someone still follows it. */}
+          {viewer === null &&
+            member.state === "down" &&
+            leadersOf(members).length === 0 &&
+            members.some(({ leader }) => leader === member.id) && (
+              <At
+                x={isWide ? -40 : -23}
+                y={-base - member.rank * shelf - (isWide ? 14 : 9)}
+                rotate={-115}
+                opacity={0.75}
+              >
+                <Crown size={isWide ? 32 : 19} />
+              </At>
+            )}
           {viewer === null && leadersOf(members).length === 1 && (
             <At y={-base - member.rank * shelf}>
               <Grumble member={member} setback={facts.setbacks[member.id]} isWide={isWide} />

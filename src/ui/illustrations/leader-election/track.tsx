@@ -7,68 +7,42 @@ import {
   color,
   Emblem,
   Explained,
-  Handle,
   Link,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
-  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { Mail } from "./parts/Mail.tsx";
+import { Card, Comparison } from "./parts/Cards.tsx";
 import { describeMembers, hueOfRank, leadersOf, rankIn, viewerOf } from "./parts/members.ts";
-import { MOVE_LABELS, Moves } from "./parts/Moves.tsx";
+import { Moves } from "./parts/Moves.tsx";
 import { Bars, Hops, Rules } from "./parts/Notice.tsx";
+import { Race } from "./parts/Race.tsx";
 import { Seat } from "./parts/Seat.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 
 /** The ring's center and radii, its seats' radius, the gap before its orbits, and their total width. */
 const PLANS = {
-  large: { cx: 458, cy: 221, rx: 210, ry: 176, seat: 34, gap: 58, orbits: 62 },
+  large: { cx: 458, cy: 221, rx: 210, ry: 176, seat: 38, gap: 62, orbits: 62 },
   phone: { cx: 185, cy: 184, rx: 152, ry: 114, seat: 22, gap: 34, orbits: 40 },
-  short: { cx: 446, cy: 101, rx: 200, ry: 68, seat: 17, gap: 19, orbits: 42 },
-  tiny: { cx: 168, cy: 100, rx: 150, ry: 54, seat: 12, gap: 11, orbits: 36 },
 };
 /** Larger rings have dots for seats, and no labels. */
 const FEW_SEATS = 12;
-/** With two runs on the stage, a ring grows to the right until it has this many seats. */
-const FULL_RING = 10;
 /** A discarded ID's trail stops this fraction of a hop early, clear of the next trail's dot. */
 const SHORT_BY = 0.2;
 
-/** Says what the latest node to receive an ID does with it. */
-function verdictOf(
-  [candidate, receiver]: NonNullable<Track["compared"]>,
-  isForChild: boolean,
-): string {
-  const order = Math.sign(rankIn(candidate) - rankIn(receiver)) + 1;
-  const verdicts = isForChild
-    ? [`${receiver} tosses\n${candidate}’s card`, "It’s back!", "Pass it on!"]
-    : [
-        `${receiver} discards\nID ${rankIn(candidate)}`,
-        `${receiver}’s ID\nis back!`,
-        `${receiver} forwards\nID ${rankIn(candidate)}`,
-      ];
-  return verdicts[order]!;
-}
-
-function Picture({ facts, width, height, messages, deciding }: PictureProps<Track>) {
-  const { isForChild, you, dialFor } = useEnvironment();
+function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>) {
+  const { isForChild, you } = useEnvironment();
   const { members, trips, compared, rent } = facts;
-  const [isWide, isTall] = [width > 500, height > 250];
-  const plan = PLANS[isTall ? (isWide ? "large" : "phone") : isWide ? "short" : "tiny"];
-  const { cy, ry } = plan;
+  const isWide = width > 500;
+  const plan = PLANS[isWide ? "large" : "phone"];
+  const { cx, cy, rx, ry } = plan;
   const count = members.length;
-  const left = plan.cx - plan.rx;
-  const radiusOf = (seats: number) => plan.rx * Math.min(1, 0.35 + (0.65 * seats) / FULL_RING);
-  const rx = isTall ? plan.rx : radiusOf(count);
-  const isToy = dialFor("set nodes") !== null;
-  // Only a ring that the learner can stretch needs room on its right.
-  const cx = isToy ? left + rx : plan.cx;
   const isCrowd = count > FEW_SEATS;
   const seat = isCrowd ? plan.seat / 7 : plan.seat;
   const orbits = isCrowd ? 0.7 * ry : plan.orbits;
@@ -87,25 +61,26 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
   const insetOf = (rank: number) =>
     (isCrowd ? 1.25 * seat : plan.gap) + (count - rank + 0.5) * orbit;
   const viewer = viewerOf(members, you, deciding);
-  const hasBins = (isTall || isWide) && !isCrowd && viewer === null;
+  const isGap = (i: number) => viewer === null && members[i % count]!.state === "down";
+  const hasBins = !isCrowd && viewer === null;
   const flying = messages.filter(
     ({ fate, from, to }) =>
       fate === "flying" &&
       (viewer === null || to === viewer || (from === viewer && deciding === null)),
   );
   const isAlone = Object.values(trips).filter(({ fate }) => fate === "traveling").length <= 1;
-  const font = isWide && isTall ? 19 : 13;
+  const font = isWide ? 19 : 13;
   const noun = facts.messages === 1 ? "message" : "messages";
-  const total = `${facts.messages} ${isWide && isTall ? `Election\n${noun}` : noun}`;
+  const total = `${facts.messages} ${isWide ? `Election\n${noun}` : noun}`;
   const lost = members.find(({ id }) => trips[id]?.fate === "lost");
   const isWhole = members.every(({ state }) => state !== "down");
   const isStuck =
     lost !== undefined && flying.length === 0 && viewer === null && leadersOf(members).length === 0;
   const isKnown = viewer === null ? isAlone : deciding === null && compared?.[1] === viewer;
-  const hasVerdict = compared && isWhole && !lost && isKnown && isTall && !isCrowd;
+  const hasVerdict = compared && isWhole && !lost && isKnown && !isCrowd;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.grass }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       <ellipse
         cx={cx}
         cy={cy}
@@ -114,12 +89,32 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         strokeWidth={seat}
         style={{ fill: SURFACE, stroke: SCENERY.sand }}
       />
+      {/* The track is broken on both sides of a crashed node. */}
+      {members.map(({ id }, i) => {
+        if (!isGap(i)) return null;
+        const points = Array.from({ length: 13 }, (_, step) => placeOf(i + (step - 6) / 9.5));
+        return (
+          <g key={id} strokeLinecap="butt" style={{ fill: "none" }}>
+            <polyline
+              points={points.join(" ")}
+              strokeWidth={seat + 2}
+              style={{ stroke: SCENERY.grass }}
+            />
+            <polyline
+              points={points.join(" ")}
+              strokeWidth={seat / 8}
+              strokeDasharray={`${seat / 5} ${seat / 5}`}
+              style={{ stroke: color("bad") }}
+            />
+          </g>
+        );
+      })}
       {!isCrowd &&
         members.map(({ id }, i) => {
           const ends = { from: placeOf(i + 0.4), to: placeOf(i + 0.6) };
           return (
             <g key={id}>
-              {!(isTall && flying.some(({ from }) => from === id)) && (
+              {!isGap(i) && !isGap(i + 1) && !flying.some(({ from }) => from === id) && (
                 <Arrow {...ends} width={seat / 11} />
               )}
               <Link a={id} b={members[(i + 1) % count]!.id} {...ends} isBare />
@@ -144,7 +139,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         const paint = color(hueOfRank(rank));
         return (
           <g key={id}>
-            {isTall && !isCrowd && (
+            {!isCrowd && (
               <path
                 d={`M${placeOf(i).join(" ")} L${startX} ${startY}`}
                 strokeWidth={2.5}
@@ -170,13 +165,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
               />
             </Explained>
             {/* Without room for cards, a dot marks each ID that is still traveling. */}
-            {trip.fate === "traveling" && (isCrowd || !isTall) && (
-              <circle
-                cx={x}
-                cy={y}
-                r={(isWide ? 6 : 4) * (isCrowd ? 1.5 : 1)}
-                style={{ fill: paint, stroke: SURFACE }}
-              />
+            {trip.fate === "traveling" && isCrowd && (
+              <circle cx={x} cy={y} r={isWide ? 9 : 6} style={{ fill: paint, stroke: SURFACE }} />
             )}
             {trip.fate === "lost" && <Mark kind="cross" x={x} y={y} size={0.7 * seat} />}
           </g>
@@ -195,7 +185,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
               name="wastebasket"
               x={x}
               y={y}
-              size={Math.max(17, 0.7 * seat) + (isTall ? 0.8 : 0.4) * (inner - outer)}
+              size={Math.max(17, 0.7 * seat) + 0.8 * (inner - outer)}
             />
           );
         })}
@@ -216,35 +206,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       <At x={cx} y={cy}>
         <Moves isWide={isWide} />
       </At>
-      <Handle
-        setting="set nodes"
-        at={(seats) => [left + 2 * radiusOf(seats) + seat + (isWide ? 38 : 13), cy]}
-        isBare
-      />
-      {(isCrowd || !isTall ? [] : flying).map(({ id, from, label, progress }) => {
+      {(isCrowd ? [] : flying).map(({ id, from, label, progress }) => {
         const [x, y] = placeOf(indexOf(from) + 0.42 + 0.16 * progress);
-        const isElection = label.startsWith("election");
-        const card = isForChild ? label.slice("election ".length) : `ID ${rankIn(label)}`;
         return (
           <At key={id} x={x} y={y}>
-            <Token
-              choices={MOVE_LABELS}
-              x={-1.2 * font - 12}
-              y={-font - 2}
-              width={2.4 * font + 24}
-              height={2 * font + 4}
-            >
-              <Chip
-                text={isElection ? card : label.replace(" ", "\n")}
-                hue={hueOfRank(rankIn(label))}
-                look="solid"
-                size={isElection ? font + 3 : 13}
-              />
-            </Token>
+            <Card label={label} font={font} />
           </At>
         );
       })}
-      {isStuck && isTall && (
+      {isStuck && (
         <Chip
           x={cx}
           y={cy}
@@ -255,33 +225,29 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
         />
       )}
       {hasVerdict && (
-        <Text x={cx} y={cy} text={verdictOf(compared, isForChild)} size={font + (isWide ? 3 : 0)} />
-      )}
-      {isToy && isWide ? (
-        <At x={104} y={140}>
-          <Mail count={facts.messages} size={116} />
-        </At>
-      ) : (
-        <At x={isWide ? 12 : 2} y={isWide ? (isTall ? 16 : 4) : isTall ? 2 : -4}>
-          <Stakes
-            leaders={leadersOf(members)}
-            rent={rent}
-            isBrief={!isWide}
-            isStuck={isStuck}
-            isHidden={deciding !== null}
-          />
+        <At x={cx} y={cy}>
+          <Comparison compared={compared} font={font + (isWide ? 2 : 0)} />
         </At>
       )}
+      <At x={isWide ? 12 : 2} y={isWide ? 16 : 2}>
+        <Stakes
+          leaders={leadersOf(members)}
+          rent={rent}
+          isBrief={!isWide}
+          isStuck={isStuck}
+          isHidden={deciding !== null}
+        />
+      </At>
       {viewer === null && !isForChild && (
         <>
           <Text
             x={isWide ? 102 : width - 8}
-            y={isWide ? (isTall ? 208 : 174) : 18}
+            y={isWide ? 208 : 18}
             anchor={isWide ? "middle" : "end"}
             text={total}
-            size={isWide ? (isToy ? 22 : font + 3) : 13}
+            size={isWide ? font + 3 : 13}
           />
-          {isWide && isTall && you === null && (
+          {isWide && you === null && (
             <At x={12} y={252}>
               {isCrowd ? (
                 <Bars facts={facts} />
@@ -296,6 +262,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Trac
       )}
     </>
   );
+}
+
+function Picture(props: PictureProps<Track>) {
+  return props.height > 250 ? <Ring {...props} /> : <Race {...props} />;
 }
 
 export default {

@@ -17,7 +17,7 @@ import { hueOfRank, mascotOf } from "./members.ts";
 interface SeatProps {
   readonly member: Member;
   readonly radius: number;
-  /** A small seat has its number on this side, away from the trails. */
+  /** The seat's marks go on this side, away from the trails. */
   readonly side: -1 | 1;
   /** Participants are marked only until someone wins. */
   readonly isDecided: boolean;
@@ -47,7 +47,7 @@ export function Seat({
     );
   const isDown = state === "down";
   const hue = isDown ? "gray" : hueOfRank(rank);
-  const mascot = radius > 15 || isForChild ? mascotOf(rank) : undefined;
+  const mascot = radius > 20 || isForChild ? mascotOf(rank) : undefined;
   const hasTag = radius > 20;
   return (
     <Clickable
@@ -81,9 +81,6 @@ export function Seat({
         />
       )}
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
-      {mascot && !hasTag && !isForChild && (
-        <Chip x={side * (radius + 10)} text={String(rank)} hue={hue} size={13} />
-      )}
       {hasTag && !isDecided && !isForChild && (state === "candidate" || state === "relaying") && (
         <Explained as="Participant: has already sent an ID in this undecided election">
           <Emblem

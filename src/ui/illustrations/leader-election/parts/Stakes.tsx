@@ -39,7 +39,10 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isStuck, isHidden }: St
     ? "No pressure!"
     : isForChild
       ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
-      : ([isStuck ? "Unpaid: late fee!" : "Rent unpaid", `Maya pays $${rent}`][count] ??
+      : ([
+          isStuck ? "Unpaid: late fee!" : "Rent unpaid",
+          isHigh ? `${payers[0]?.id} handles the rent` : `Maya pays $${rent}`,
+        ][count] ??
         `${isSplit ? "Split brain: Maya pays" : isHigh ? "Maya would pay" : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
   const hue = isHidden ? "gray" : count === 0 ? "warning" : count === 1 ? "good" : "bad";
   const mood = count === 0 && !isStuck ? "worried" : count === 1 ? "happy" : "sad";
