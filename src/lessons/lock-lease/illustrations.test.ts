@@ -46,7 +46,10 @@ test("a newer token raises the fence", () => {
 
 test("the storage rejects the older token", () => {
   expect(figureOf(play(scenario, "5-fencing-token.txt", 7.55), "bus")).toMatchObject({
-    facts: { check: { token: 33, newest: 34, isAccepted: false } },
+    facts: {
+      check: { token: 33, newest: 34, isAccepted: false },
+      firstWrite: { client: "alice", isAccepted: false },
+    },
   });
 });
 

@@ -57,7 +57,7 @@ export interface Rider {
 }
 
 /** The storage's latest decision. `newest` is the highest token that it had seen before. */
-interface Check {
+export interface Check {
   readonly client: NodeId;
   readonly token: number;
   readonly newest: number;

@@ -8,6 +8,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -51,8 +52,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const yOf = (i: number) => height * (0.18 + 0.122 * i);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.66 * height} width={width} height={height} style={{ fill: SCENERY.stone }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.66 * height} width={width} height={height} fill={SCENERY.stone} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       <Chip

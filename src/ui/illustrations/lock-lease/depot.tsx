@@ -9,6 +9,8 @@ import {
   Link,
   Mark,
   Panel,
+  SCENERY,
+  Scenery,
   Text,
   Token,
   useEnvironment,
@@ -25,6 +27,7 @@ import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
 import { Road } from "./parts/Road.tsx";
 import { Server } from "./parts/Server.tsx";
+import { Bounce, Verdict } from "./parts/Verdict.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
 const ARRIVING = 0.65;
@@ -248,12 +251,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const verdict = deciding === null && !isCrossed && !isOld && !isPending ? check : null;
   const isOversold =
     !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
-  const age =
-    check &&
-    ["is too old", `equals ${check.newest}`, "is highest"][
-      1 + Math.sign(check.token - check.newest)
-    ];
   const isDuo = riders.length === 2 && booth !== null && !isLab;
+  // A rejected write lies at the foot of the fence, in place of the reply.
+  const bounced = isDuo && verdict?.isAccepted === false ? verdict : null;
   const isCramped = isDuo && !isLarge;
   // On a phone, the lower rider's wire to the booth passes the fence and crosses the upper rider's messages.
   const isBlocked =
@@ -298,7 +298,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           a={id}
           b="storage"
           {...(isCramped ? phoneRouteOf(i, facts.fence !== null) : { from: right, to: door })}
-          messages={messagesOf(id, "storage")}
+          messages={messagesOf(id, "storage").filter(
+            ({ fate }) => fate === "flying" || id !== bounced?.client,
+          )}
           // On a phone, the strip has no room for a label between the riders and the fence.
           hasLabel={!isLab && (booth !== null || width > 500)}
           isBare={!(isLarge || isLab) || deciding === "lock" || write !== undefined}
@@ -309,6 +311,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <Square width={width} height={height} ground={ground} />
+      {isLarge && !isForChild && (
+        <Scenery
+          y={ground}
+          width={width}
+          height={foot - ground}
+          opacity={0.45}
+          fill={SCENERY.stone}
+        />
+      )}
       {isLarge && !isForChild && (
         <Road top={foot - 12} {...{ width, height }} hasLine={!hasProgram && !isChallenge} />
       )}
@@ -365,21 +376,29 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Fence highest={facts.fence} height={(isLarge ? 0.9 : 0.75) * bus.height} />
         </At>
       )}
-      {facts.fence !== null && booth && verdict && verdict.newest > 0 && (
-        <Chip
-          x={width - 8}
-          anchor="end"
-          y={bus.y - (isLarge ? 44 : 18)}
-          text={
-            isForChild
-              ? `${verdict.isAccepted ? "Go ahead" : "Sorry"}, number ${verdict.token}!`
-              : `${verdict.client}’s ${verdict.token}${isLarge ? ` ${age}:\n` : ": "}${verdict.isAccepted ? "accepted" : "rejected"}`
-          }
-          hue={verdict.isAccepted ? (isOversold ? "bad" : "good") : "warning"}
-          look="solid"
-          size={isLarge ? 20 : 13}
-        />
-      )}
+      {facts.fence !== null &&
+        booth &&
+        verdict &&
+        verdict.newest > 0 &&
+        (isLarge && !isForChild ? (
+          <At x={bus.x} y={bus.y - 6}>
+            <Verdict check={verdict} isHarmful={isOversold} />
+          </At>
+        ) : (
+          <Chip
+            x={width - 8}
+            anchor="end"
+            y={bus.y - (isLarge ? 44 : 18)}
+            text={
+              isForChild
+                ? `${verdict.isAccepted ? "Go ahead" : "Sorry"}, number ${verdict.token}!`
+                : `${verdict.client}’s ${verdict.token}: ${verdict.isAccepted ? "accepted" : "rejected"}`
+            }
+            hue={verdict.isAccepted && !isOversold ? "good" : "bad"}
+            look="solid"
+            size={isLarge ? 20 : 13}
+          />
+        ))}
       {isLarge && isOversold && !isForChild && facts.fence === null && (
         <Bubble
           x={bus.x + bus.width / 2}
@@ -406,7 +425,23 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             )}
         </At>
       ))}
+      {!booth && width > 500 && riders[0]?.token === null && facts.firstWrite && (
+        <Chip
+          x={x + 1.3 * person}
+          y={rowOf(0) + 30}
+          anchor="start"
+          text={facts.firstWrite.isAccepted ? "late write gets in" : "late write is rejected"}
+          hue={facts.firstWrite.isAccepted ? "bad" : "good"}
+          look="solid"
+          size={15}
+        />
+      )}
       {!isLab && (isCramped ? wires.toReversed() : wires)}
+      {bounced && (
+        <At {...(isLarge ? { x: fence - 24, y: 232 } : { x: fence - 32, y: 176, scale: 0.8 })}>
+          <Bounce token={bounced.token} />
+        </At>
+      )}
       {hasProgram && (
         <At y={height - 22}>
           <Program id={riders[0]!.id} />

@@ -9,6 +9,7 @@ import {
   Emblem,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -25,8 +26,8 @@ function Picture({ facts, width, height, time }: PictureProps<Gap>) {
   const isLate = ended !== null && ended < (arrived ?? time);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.7 * height} width={width} height={0.3 * height} style={{ fill: SCENERY.water }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.7 * height} width={width} height={0.3 * height} fill={SCENERY.water} />
       <g strokeWidth={2.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
         {[20, end / 2, end - 20].map((x, i) => (
           <rect key={i} x={x} y={bridge} width={14} height={0.24 * height} />

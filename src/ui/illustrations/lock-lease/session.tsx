@@ -7,6 +7,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   Timer,
@@ -40,7 +41,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Square width={width} height={height} ground={0.2 * height} />
-      <rect y={curb} width={width} height={height - curb} style={{ fill: SCENERY.stone }} />
+      <Scenery y={curb} width={width} height={height - curb} fill={SCENERY.stone} />
       <path
         d={`M${width / 3} 0 V${height} M${(2 * width) / 3} 0 V${height}`}
         strokeWidth={5}

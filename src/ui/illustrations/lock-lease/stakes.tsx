@@ -7,6 +7,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -37,8 +38,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const [size, font] = width > 500 ? [124, 23] : [66, 15];
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.night }} />
-      <rect y={0.66 * height} width={width} height={height} style={{ fill: SCENERY.stone }} />
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.66 * height} width={width} height={height} fill={SCENERY.stone} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
       <path d={`M${width / 2} 0 V${height}`} strokeWidth={6} style={{ stroke: SURFACE }} />

@@ -12,6 +12,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Mood,
@@ -42,12 +43,12 @@ export function Stall({
   const stripe = width / 6;
   return (
     <g strokeWidth={2} style={{ stroke: EDGE }}>
-      <rect
+      <Scenery
         x={4 - width / 2}
         width={width - 8}
         height={height}
         rx={4}
-        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper }}
+        fill={isDown ? SCENERY.stone : SCENERY.paper}
       />
       {Array.from({ length: 6 }, (_, i) => (
         <path

@@ -5,6 +5,7 @@ import {
   EDGE,
   Explained,
   SCENERY,
+  Scenery,
   Text,
   Timer,
   tint,
@@ -142,11 +143,11 @@ export function Square({
   const block = width / SKYLINE.length;
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={12}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
+        fill={isForChild ? SCENERY.sky : SCENERY.night}
       />
       {!isForChild &&
         SKYLINE.map((share, i) => (
