@@ -78,7 +78,12 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     },
     {
       name: "membership-parts",
-      test: /\/illustrations\/raft-membership\/parts\/(Cluster|Tallies|Showtime|describe)\./,
+      test: /\/illustrations\/raft-membership\/(council|parts\/(Cluster|Tallies|Showtime|describe))\./,
+    },
+    // Load balancing also has a large first visit, and its first picture needs all of these.
+    {
+      name: "checkout-parts",
+      test: /\/illustrations\/load-balancing\/(store|parts\/(Checkout|Shopfront))\./,
     },
     {
       name: "raft-lessons",
