@@ -1,8 +1,8 @@
 /** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Crowd, Room } from "../../protocols/peer-to-peer/pictures.ts";
-import type { Lookup, Searches, Shortcuts } from "../../protocols/peer-to-peer/searches.ts";
+import type { Arena, Crowd, Room } from "../../protocols/peer-to-peer/pictures.ts";
+import type { Joins, Lookup, Searches, Shortcuts } from "../../protocols/peer-to-peer/searches.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -74,4 +74,25 @@ test("both lookups of the routing puzzle have the shortcuts that they need", () 
     [8, 32, 38, 48],
   ])
     for (const [i, peer] of route.slice(1).entries()) expect(tables[route[i]!]).toContain(peer);
+});
+
+test("the arena shows each player's chunks, and who is uploading to whom", () => {
+  const { screens, uploads } = factsAt<Arena>("2-swarm", 2, "arena");
+  expect(screens).toEqual([[6], [], [], []]);
+  expect(uploads).toEqual([
+    { from: -1, to: 1 },
+    { from: 0, to: 2 },
+  ]);
+  expect(factsAt<Arena>("4-thirty", 1, "arena").screens).toBeNull();
+});
+
+test("a peer that joins takes only the files between its predecessor and itself", () => {
+  const { seats, files } = factsAt<Joins>("5-hundred", 0, "join");
+  expect(seats).toEqual([
+    { number: 26, predecessor: 21, successor: 32, moved: [24] },
+    { number: 45, predecessor: 42, successor: 48, moved: [44] },
+    { number: 61, predecessor: 56, successor: 1, moved: [59] },
+  ]);
+  for (const { moved, successor } of seats)
+    expect(files).toContainEqual({ key: moved[0], owner: successor });
 });

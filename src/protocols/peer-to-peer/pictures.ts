@@ -192,7 +192,7 @@ function progressOf(group: Crowd["members"]): number {
   return Math.min(most, Math.round((100 * sum) / Math.max(1, group.length)));
 }
 
-/** Shows every peer's progress above the uplinks that feed it. Its state is when a chunk last arrived. */
+/** Shows every peer's progress, and who can upload. Its state is when a chunk last arrived. */
 export const crowd = defineMetric<Micros>({
   id: "crowd",
   current: true,
@@ -235,13 +235,31 @@ export const crowd = defineMetric<Micros>({
   },
 });
 
-/** Shows the same crowd in rows, for a run in which only the server uploads. */
+export interface Arena extends Crowd {
+  /** Each peer's chunks, if the file has few enough to draw. */
+  readonly screens: readonly (readonly number[])[] | null;
+  /** The uploads in progress, between peers' positions in the row. The server's position is -1. */
+  readonly uploads: readonly { readonly from: number; readonly to: number }[];
+}
+
+/** Shows the same crowd at its screens, for a run without free riders. */
 export const arena: typeof crowd = {
   ...crowd,
   id: "arena",
-  figure(last, world) {
+  figure(last, world): Illustration<Arena> | null {
     const figure = crowd.figure?.(last, world) as Illustration<Crowd> | null;
-    return figure && { ...figure, name: "peer-to-peer/arena" };
+    if (!figure) return null;
+    const players = peers.all(world);
+    const positionOf = (id: NodeId) => players.findIndex(({ spec }) => spec.id === id);
+    const screens =
+      chunksOf(world) > MAX_CHUNKS
+        ? null
+        : players.map((node) => chunksIn(peers.contextOrDisk(node).have ?? ""));
+    const uploads = uploadsIn(world).map(({ from, to }) => ({
+      from: positionOf(from),
+      to: positionOf(to),
+    }));
+    return { ...figure, name: "peer-to-peer/arena", facts: { ...figure.facts, screens, uploads } };
   },
 };
 

@@ -151,7 +151,40 @@ const shortcutsMetric = (id: string, facts: Shortcuts) =>
     facts,
   }));
 
+export interface Joins {
+  readonly size: number;
+  readonly peers: readonly number[];
+  /** Each file's number, and the peer that lists it before anyone joins. */
+  readonly files: readonly { readonly key: number; readonly owner: number }[];
+  /** The places where a peer can join, each with its ring neighbors and the files that it would take over. */
+  readonly seats: readonly {
+    readonly number: number;
+    readonly predecessor: number;
+    readonly successor: number;
+    readonly moved: readonly number[];
+  }[];
+}
+
+const FILES = [11, 24, 30, 36, 44, 54, 59];
+
+const JOINS: Joins = {
+  size: RING_SIZE,
+  peers: RING,
+  files: FILES.map((key) => ({ key, owner: ownerOf(key) })),
+  seats: [26, 45, 61].map((number) => {
+    const predecessor = RING.findLast((peer) => peer < number)!;
+    const moved = FILES.filter((key) => key > predecessor && key <= number);
+    return { number, predecessor, successor: ownerOf(number), moved };
+  }),
+};
+
 export const lookups = [
+  figureMetric("join", (): Illustration<Joins> => ({
+    type: "illustration",
+    name: "peer-to-peer/join",
+    title: "An example: a ring numbered 0 to 63",
+    facts: JOINS,
+  })),
   shortcutsMetric("fingers", { ...ROUTING, start: 8, errands: [] }),
   shortcutsMetric("route", ROUTING),
   lookupMetric("ring", chordExample(0)),

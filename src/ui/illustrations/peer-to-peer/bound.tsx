@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -80,8 +81,8 @@ function Picture({ width, height }: PictureProps<null>) {
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect y={desk} width={width} height={height - desk} rx={12} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={desk} width={width} height={height - desk} rx={12} fill={SCENERY.sand} />
       <rect y={desk} width={width} height={10} style={{ fill: SCENERY.wood, stroke: EDGE }} />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
       <At x={24} y={0.2 * height}>

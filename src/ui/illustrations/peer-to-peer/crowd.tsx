@@ -1,4 +1,4 @@
-/** A large swarm. Each peer rises on its pile of chunks, and each uplink thickens the pipe under the floor. */
+/** A large swarm. Each sharer and each free rider rises on a pile of chunks. */
 import type { Crowd } from "../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
@@ -7,45 +7,42 @@ import {
   color,
   EDGE,
   Emblem,
-  Explained,
-  FAINT,
   Handle,
   Head,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Rate } from "./parts/Rate.tsx";
 import { Rack } from "./parts/Station.tsx";
 
-/** The pipe keeps its scale up to this many peers, so that adding one visibly thickens it. */
-const FEW_PEERS = 10;
 /** A peer is sad if it trails the leader by more than this fraction of the file. */
 const FAR_BEHIND = 0.4;
 /** Until the leader has this fraction of the file, the sky has room for a sign. */
 const EARLY = 0.2;
 
-const averagesOf = ({ members, progress }: Crowd): string =>
-  members.some(({ isRider }) => isRider)
-    ? `Sharers: ${progress.sharers}% · Free riders: ${progress.riders}%`
-    : `${progress.sharers}% downloaded`;
-
 /** Draws a sharer and a free rider, who react to how their groups are doing. */
 function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width: number }) {
-  const [size, font] = width > 500 ? [92, 20] : [52, 13];
+  const [size, font] = width > 500 ? [84, 19] : [52, 13];
   const { sharers, riders } = crowd.progress;
   const isDone = riders === 100;
   const isBehind = riders < 0.75 * sharers || (sharers > 95 && !isDone);
+  const isStarved =
+    crowd.members.filter(({ isRider }) => isRider).length > 0.75 * crowd.members.length;
   const [sharer, rider] = isDone
     ? ["You’re\nwelcome.", "Finally!"]
-    : isBehind
-      ? ["Sharing\npays off!", "Hey, wait\nfor us!"]
-      : crowd.isTitForTat
-        ? ["Sharers\ngo first!", "You’re\nbluffing."]
-        : ["We do all\nthe work!", "Why would\nwe share?"];
+    : isStarved
+      ? ["Who can I\ntrade with?", "Why is this\nso slow?"]
+      : isBehind
+        ? ["Sharing\npays off!", "Hey, wait\nfor us!"]
+        : crowd.isTitForTat
+          ? ["Sharers\ngo first!", "You’re\nbluffing."]
+          : ["We do all\nthe work!", "Why would\nwe share?"];
   return (
     <>
       <Person
@@ -53,7 +50,7 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
         x={0.8 * size}
         size={size}
         shirt="blue"
-        mood={isBehind || isDone ? "happy" : crowd.isTitForTat ? "neutral" : "sad"}
+        mood={isStarved || !crowd.isTitForTat ? "sad" : isBehind || isDone ? "happy" : "neutral"}
       />
       <Bubble x={1.25 * size} side="right" text={sharer} hue="blue" size={font} />
       <Person
@@ -61,7 +58,7 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
         x={width - 0.8 * size}
         size={size}
         shirt="purple"
-        mood={isBehind ? "sad" : "happy"}
+        mood={isBehind || isStarved ? "sad" : "happy"}
       />
       <Bubble x={width - 1.25 * size} side="left" text={rider} hue="purple" size={font} />
     </>
@@ -70,39 +67,20 @@ function Spokespeople({ crowd, width }: { readonly crowd: Crowd; readonly width:
 
 function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const { isForChild, dialFor } = useEnvironment();
-  const { members, progress, serverRate, rateUnit } = facts;
-  const [isWide, isTall] = [width > 500, height > 250];
-  const left = isWide ? 100 : 56;
-  // While the learner can add peers, the row keeps a place for each one, and room for the handle.
-  const places = dialFor("set peers")?.stops.at(-1);
-  const right = width - (isWide ? 52 : 27);
-  const pitch = places ? (right - left - 24) / places : (right - left - 4) / members.length;
+  const { members, progress } = facts;
+  const isWide = width > 500;
+  const [left, right, size] = isWide ? [100, width - 16, 17] : [56, width - 10, 13];
+  const pitch = (right - left) / members.length;
   const riders = members.filter(({ isRider }) => isRider).length;
   const fence = left + (members.length - riders) * pitch;
-  const head = Math.max(14, Math.min(isTall ? 40 : 24, pitch));
-  // A story with free riders is about who gets ahead, so only their toy keeps the pipes.
-  const hasPipes = riders === 0 || !isTall || dialFor("set riders") !== null;
-  const [goal, floor] = [
-    head + (isTall ? 38 : 27),
-    (hasPipes ? (isTall ? 0.66 : 0.63) : 0.72) * height,
-  ];
-  const pipe = floor + (isTall ? 16 : 8);
-  const capacity = serverRate + Math.max(FEW_PEERS, members.length);
-  const unit = (height - pipe - (isTall ? 40 : 29)) / capacity;
-  const helpers = members.filter(({ canUpload }) => canUpload).length;
+  const head = Math.max(14, Math.min(40, pitch));
+  const [goal, floor] = [head + 38, 0.68 * height];
   const best = Math.max(...members.map(({ share }) => share));
-  const size = isWide && isTall ? 17 : 13;
-  const rack = Math.min(left - 12, floor - goal - 16);
-  /** The server's pipe is the lowest, and each peer's lies on top of the ones before it. */
-  const bed = pipe + unit * members.length;
-  /** The riser takes all the uplinks back up to the players. Its width is proportional to their total rate. */
-  const bore = Math.max(3, Math.min(unit, (isWide ? 22 : 11) / capacity) * (serverRate + helpers));
-  const [riser, spout] = [width - (isWide ? 12 : 7) - bore / 2, floor - bore / 2 - 8];
-  const flow = color(helpers > 0 ? "blue" : "orange");
-  const rates = height - (isTall ? 20 : 14);
+  const rack = left - 12;
+  const isToy = dialFor("set riders") !== null;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.sand }}
@@ -120,55 +98,28 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         size={13}
         hue="good"
       />
-      {riders > 0 ? (
-        <>
-          <Chip
-            x={left}
-            y={18}
-            anchor="start"
-            text={isForChild ? "Kids who share" : `Sharers have ${progress.sharers}%`}
-            hue="blue"
-            look="solid"
-            size={size}
-          />
-
-          <Chip
-            x={right}
-            y={18}
-            anchor="end"
-            text={isForChild ? "Kids who don’t" : `Free riders have ${progress.riders}%`}
-            hue="purple"
-            look="solid"
-            size={size}
-          />
-        </>
-      ) : (
-        !isForChild && (
-          <Text x={width / 2} y={isTall ? 18 : 11} text={averagesOf(facts)} size={size} />
-        )
-      )}
-      {hasPipes && !isForChild && (
-        <path
-          d={`M${left / 2} ${floor} V${bed + (unit * serverRate) / 2} H${riser}`}
-          strokeWidth={unit * serverRate}
-          strokeLinecap="butt"
-          style={{ fill: "none", stroke: color("orange") }}
-        />
-      )}
+      <Chip
+        x={left}
+        y={18}
+        anchor="start"
+        text={isForChild ? "Kids who share" : `Sharers have ${progress.sharers}%`}
+        hue="blue"
+        look="solid"
+        size={size}
+      />
+      <Chip
+        x={right}
+        y={18}
+        anchor="end"
+        text={isForChild ? "Kids who don’t" : `Free riders have ${progress.riders}%`}
+        hue="purple"
+        look="solid"
+        size={size}
+      />
       <At x={left / 2} y={floor - 0.46 * rack}>
         {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
       </At>
-      {Array.from({ length: (places ?? 0) - members.length }, (_, i) => (
-        <At
-          key={i}
-          x={left + (members.length + i + 0.5) * pitch}
-          y={floor - 0.45 * head}
-          opacity={0.2}
-        >
-          <Head look={members.length + i} size={head} mood="neutral" />
-        </At>
-      ))}
-      {dialFor("set riders") && (
+      {isToy && (
         <g>
           <rect
             x={fence}
@@ -191,15 +142,11 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         const bar = Math.min(44, 0.8 * pitch);
         return (
           <g key={i}>
-            {hasPipes && isForChild && canUpload && (
-              <Emblem name="memo" x={x} y={floor + 18} size={Math.min(26, pitch)} />
-            )}
-            {hasPipes && !isForChild && (
+            {canUpload && (
               <path
-                d={`M${x} ${floor} ${canUpload ? `V${bed - (i + 0.5) * unit} H${riser}` : "v8"}`}
-                strokeWidth={canUpload ? 0.85 * unit : 3}
-                strokeLinecap="butt"
-                style={{ fill: "none", stroke: canUpload ? color("blue") : FAINT }}
+                d="M-3 6 V0 H-6 L0 -7 L6 0 H3 V6 Z"
+                transform={`translate(${x} ${floor + 0.6 * head + 2}) scale(${head / 17})`}
+                style={{ fill: color("blue") }}
               />
             )}
             <rect
@@ -214,7 +161,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               d={`M${x} ${floor} V${top}`}
               strokeWidth={bar}
               strokeLinecap="butt"
-              strokeDasharray={`1 ${(floor - goal) / (isTall ? 20 : 8) - 1}`}
+              strokeDasharray={`1 ${(floor - goal) / 20 - 1}`}
               style={{ stroke: color(hue) }}
             />
             <Head
@@ -222,72 +169,28 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
               x={x}
               y={top - 0.45 * head}
               size={head}
-              mood={
-                share === 1
-                  ? "happy"
-                  : share < best - FAR_BEHIND
-                    ? "sad"
-                    : helpers === 0 && share > 0.2
-                      ? "asleep"
-                      : "neutral"
-              }
+              mood={share === 1 ? "happy" : share < best - FAR_BEHIND ? "sad" : "neutral"}
             />
           </g>
         );
       })}
-      {hasPipes && !isForChild && (
-        <>
-          <path
-            d={`M${riser} ${bed + unit * serverRate} V${spout} H${right + 10}`}
-            strokeWidth={bore}
-            strokeLinecap="butt"
-            style={{ fill: "none", stroke: flow }}
-          />
-          <path
-            d={`M${right - 2} ${spout} l13 ${-bore / 2 - 6} v${bore + 12} Z`}
-            style={{ fill: flow }}
-          />
-        </>
-      )}
       <path d={`M0 ${floor} H${width}`} strokeWidth={2} style={{ stroke: EDGE }} />
-      {!hasPipes ? (
-        <At y={(floor + height) / 2 + 4}>
-          <Spokespeople crowd={facts} width={width} />
-        </At>
-      ) : isForChild ? (
-        <Text x={width / 2} y={rates} text={`Pencils at work: ${1 + helpers}`} size={size} />
-      ) : (
-        <At x={width / 2 - (isWide ? 2 * size : 0)} y={rates}>
-          <Explained as="Server’s uplink: the orange pipe, with its upload rate">
-            <Chip
-              x={-4 * size}
-              anchor="end"
-              text={`Server: ${serverRate}`}
-              hue="orange"
-              look="solid"
-              size={size}
-            />
-          </Explained>
-          <Text x={-3.2 * size} text="+" size={size} />
-          <Explained as={helpers > 0 && "Peers’ uplinks: each blue pipe adds 1 to the upload rate"}>
-            <Chip
-              x={1.4 * size}
-              width={7.6 * size}
-              text={helpers > 0 ? `Peers: ${helpers} × 1` : "Peers: idle"}
-              hue="blue"
-              look={helpers > 0 ? "solid" : "open"}
-              size={size}
-            />
-          </Explained>
-          <Text
-            x={5.8 * size}
-            anchor="start"
-            text={`= ${serverRate + helpers} ${isWide ? `${rateUnit} at best` : "at best"}`}
-            size={size}
-          />
+      <Text
+        x={left / 2}
+        y={floor + 14}
+        text={isForChild ? "copying" : "uploads"}
+        hue="blue"
+        size={13}
+      />
+      <At y={floor + (isToy ? 0.48 : 0.6) * (height - floor)}>
+        <Spokespeople crowd={facts} width={width} />
+      </At>
+      {isToy && (
+        <At y={height - 15}>
+          <Rate crowd={facts} width={width} />
         </At>
       )}
-      {!hasPipes && facts.isTitForTat && best < EARLY && (
+      {!isToy && facts.isTitForTat && best < EARLY && (
         <At x={(left + right) / 2} y={goal + 0.3 * (floor - goal)}>
           <Emblem name="handshake" y={-1.2 * size} size={4 * size} />
           <Text
@@ -297,21 +200,6 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
           />
         </At>
       )}
-      {places !== undefined && members.length < places - 2 && (
-        <Text
-          x={left + members.length * pitch + 36}
-          y={floor - head - 14}
-          anchor="start"
-          text={isForChild ? "Add kids" : "Add peers"}
-          hue="blue"
-          size={13}
-        />
-      )}
-      <Handle
-        setting="set peers"
-        at={(peers) => [left + peers * pitch + 12, floor - head - 14]}
-        isBare
-      />
       <Handle
         setting="set riders"
         at={(share) => [left + (1 - share) * members.length * pitch, floor]}
@@ -325,10 +213,8 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
   describe: ({ facts }) =>
-    `${facts.members.filter(({ canUpload }) => canUpload).length} of ${facts.members.length} peers upload. ${averagesOf(facts)}.`,
+    `${facts.members.filter(({ canUpload }) => canUpload).length} of ${facts.members.length} peers upload. Sharers have ${facts.progress.sharers}%, and free riders have ${facts.progress.riders}%.`,
   Picture,
 } satisfies Drawing<Crowd>;

@@ -11,6 +11,7 @@ import {
   FAINT,
   Head,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -55,7 +56,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
   const [x, y] = placeOf(DISTANCE - 1, holder);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {[3, 2, 1, 0].slice(-ttl).map((hop) => (
         <ellipse
           key={hop}

@@ -12,9 +12,13 @@ import {
   Text,
   tint,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+
+/** Neighbors' arcs alternate among these colors, so that green stays unique to the key's owner. */
+const ARC_HUES: readonly Hue[] = ["purple", "orange", "blue"];
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const { size, peers, key, owner, route, fingers, holders } = facts;
@@ -23,15 +27,24 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const { cx, cy, radius, disc, placeOf, column } = ring;
   const isDone = route.includes(owner);
   const before = peers[peers.indexOf(owner) - 1]!;
+  const hueAt = (peer: number): Hue =>
+    peer === owner ? "good" : ARC_HUES[peers.indexOf(peer) % ARC_HUES.length]!;
   const [row, font] = isWide ? [44, 17] : [34, 13];
   return (
     <>
       <Track ring={ring} />
-      <path
-        d={`M${placeOf(before).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(owner).join(" ")}`}
-        strokeWidth={10}
-        style={{ fill: "none", stroke: tint("good", 0.6) }}
-      />
+      {/* Each peer owns the arc that leads up to it. A lookup needs only the key's arc. */}
+      {peers.map(
+        (peer, i) =>
+          (peer === owner || !isDone) && (
+            <path
+              key={peer}
+              d={`M${placeOf(peers.at(i - 1)!).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(peer).join(" ")}`}
+              strokeWidth={0.6 * disc}
+              style={{ fill: "none", stroke: tint(hueAt(peer), 0.6) }}
+            />
+          ),
+      )}
       {isDone &&
         [...new Set(fingers)]
           .filter((peer) => peer !== route[1])
@@ -64,7 +77,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           ring={ring}
           number={peer}
           name={peer === route[0] ? "Alice" : undefined}
-          hue={peer === owner ? "good" : route.includes(peer) ? "orange" : "gray"}
+          hue={peer === owner || !isDone ? hueAt(peer) : route.includes(peer) ? "orange" : "gray"}
         />
       ))}
       {isDone && (

@@ -10,6 +10,7 @@ import {
   hueOf,
   Link,
   SCENERY,
+  Scenery,
   Timer,
   Token,
   useEnvironment,
@@ -146,19 +147,14 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {!isShort && (
         <path
           d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
           style={{ fill: SCENERY.sand }}
         />
       )}
-      <rect
-        y={layout.desk}
-        width={width}
-        height={floor - layout.desk}
-        style={{ fill: SCENERY.wall }}
-      />
+      <Scenery y={layout.desk} width={width} height={floor - layout.desk} fill={SCENERY.wall} />
       <rect
         x={1}
         y={layout.desk}

@@ -7,6 +7,7 @@ import {
   FAINT,
   Head,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -56,7 +57,7 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
   ];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {ways.map(({ name, risk, count, asked, lines }, way) => (
         <At key={name} x={(width * (way + 0.5)) / 3} y={height / 2 - 2}>
           <Text y={-radius - 56} text={name} size={isWide ? 22 : 15} />

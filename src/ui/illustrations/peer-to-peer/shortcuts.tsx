@@ -1,7 +1,19 @@
 /** One peer's finger table on the ring. In the game, the learner routes lookups by picking shortcuts. */
 import { useState } from "react";
 import type { Errand, Shortcuts } from "../../../protocols/peer-to-peer/searches.ts";
-import { Arrow, At, Chip, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  color,
+  Emblem,
+  Person,
+  SURFACE,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button, Pressable } from "../kit/Button.tsx";
 import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
@@ -10,7 +22,7 @@ import { fateOf, MAX_HOPS, type Fate } from "./parts/routing.ts";
 type Props = PictureProps<Shortcuts>;
 
 const LOOKS = {
-  going: { hue: "gray", mood: "neutral" },
+  going: { hue: "blue", mood: "neutral" },
   found: { hue: "good", mood: "happy" },
   gone: { hue: "bad", mood: "sad" },
   overshot: { hue: "bad", mood: "sad" },
@@ -20,7 +32,7 @@ const LOOKS = {
 function reportOn(fate: Fate, { key, departed }: Errand, route: readonly number[]): string {
   const [here, hops] = [route.at(-1), route.length - 1];
   return {
-    going: `${departed === null ? "" : `Peer ${departed} just left! `}Find file ${key}. Hops left: ${MAX_HOPS - hops}`,
+    going: `${departed === null ? "" : `Peer ${departed} just left! `}Find file ${key}!`,
     found: `Found in ${hops} hops! Peer ${here} ${departed === null ? `lists file ${key}` : `took over from ${departed}`}.`,
     gone: "No answer! That shortcut is stale.",
     overshot: `Too far! First, get to the last peer before ${key}.`,
@@ -28,20 +40,26 @@ function reportOn(fate: Fate, { key, departed }: Errand, route: readonly number[
   }[fate];
 }
 
-function FingerTable({
-  facts: { start, tables },
-  font,
-}: {
+interface FingerTableProps {
   readonly facts: Shortcuts;
+  readonly owner: number;
   readonly font: number;
-}) {
+}
+
+function FingerTable({ facts: { size, tables }, owner, font }: FingerTableProps) {
+  const isWide = font > 13;
   return (
     <>
       <Text y={-7 * font} text={"First peer\nat or after"} size={font} />
-      {tables[start]!.map((peer, i) => (
-        <At key={i} y={(2.1 * i - 4) * font}>
-          <Text x={0.8 * font} anchor="end" text={`${start} + ${2 ** i}:`} size={font} />
-          <Chip x={2.3 * font} text={`${peer}`} hue="blue" size={font} />
+      {tables[owner]!.map((peer, i) => (
+        <At key={i} x={isWide ? font : 0} y={(2.1 * i - 4) * font}>
+          <Text
+            x={0.8 * font}
+            anchor="end"
+            text={`${owner} + ${2 ** i}${isWide ? ` → ${(owner + 2 ** i) % size}` : ""}:`}
+            size={isWide ? 18 : font}
+          />
+          <Chip x={2.1 * font} text={`${peer}`} hue="blue" size={font} />
         </At>
       ))}
     </>
@@ -54,8 +72,9 @@ function Ring({ facts, width, height }: Props) {
   const { radius, disc, font, placeOf, column } = ring;
   const [round, setRound] = useState(0);
   const [hops, setHops] = useState<readonly number[]>([]);
+  const [picked, setPicked] = useState(facts.start);
   const errand = errands[round];
-  const route = [errand?.start ?? facts.start, ...hops];
+  const route = [errand?.start ?? picked, ...hops];
   const asker = errand?.asker ?? "Alice";
   const here = route.at(-1)!;
   const fate = errand ? fateOf(facts, errand, route) : "going";
@@ -84,6 +103,20 @@ function Ring({ facts, width, height }: Props) {
       {exits.map((peer) => (
         <Arrow key={peer} {...arcOf(here, peer)} hue="blue" width={2.5} isDashed />
       ))}
+      {!errand &&
+        tables[here]!.map((_, i) => {
+          const [x, y] = placeOf(here + 2 ** i);
+          return (
+            <circle
+              key={i}
+              cx={x}
+              cy={y}
+              r={0.3 * disc}
+              strokeWidth={2}
+              style={{ fill: color("blue"), stroke: SURFACE }}
+            />
+          );
+        })}
       {Object.keys(tables)
         .map(Number)
         .map((peer) => {
@@ -94,11 +127,21 @@ function Ring({ facts, width, height }: Props) {
               ring={ring}
               number={peer}
               hue={peer === here ? own : exits.includes(peer) ? "blue" : "gray"}
-              name={peer === route[0] ? asker : undefined}
+              name={peer === (errand?.start ?? facts.start) ? asker : undefined}
               isGone={peer === errand?.departed}
             />
           );
-          return errand && exits.includes(peer) ? (
+          if (!errand)
+            return (
+              <Pressable
+                key={peer}
+                label={`Show peer ${peer}’s shortcuts`}
+                onPress={() => setPicked(peer)}
+              >
+                {face}
+              </Pressable>
+            );
+          return exits.includes(peer) ? (
             <Pressable
               key={peer}
               label={`Hop to peer ${peer}`}
@@ -113,14 +156,35 @@ function Ring({ facts, width, height }: Props) {
       <At x={column} y={height / 2}>
         {errand ? (
           <g aria-live="polite">
-            <Person id={asker} y={-6.9 * font} size={4 * font} mood={mood} />
-            <Chip size={font} max={6.2 * font} hue={hue} text={reportOn(fate, errand, route)} />
+            <Bubble
+              y={-3 * font}
+              size={font}
+              max={(font > 13 ? 7 : 5.6) * font}
+              hue={hue}
+              text={reportOn(fate, errand, route)}
+            />
+            <Person id={asker} y={-0.7 * font} size={4.4 * font} mood={mood} />
+            <Text
+              y={2.7 * font}
+              text={`Hops left: ${Math.max(0, MAX_HOPS - hops.length)}`}
+              size={font}
+            />
+            {Array.from({ length: MAX_HOPS }, (_, i) => (
+              <At
+                key={i}
+                x={2.1 * (i - 1) * font}
+                y={4.5 * font}
+                opacity={i < MAX_HOPS - hops.length ? 1 : 0.2}
+              >
+                <Emblem name="running-shoe" size={1.8 * font} />
+              </At>
+            ))}
           </g>
         ) : (
-          <FingerTable facts={facts} font={font} />
+          <FingerTable facts={facts} owner={here} font={font} />
         )}
         {hops.length > 0 && (
-          <At y={7 * font}>
+          <At y={7.6 * font}>
             <Button label={action} onPress={restart} width={6.6 * font} height={40}>
               <Text text={action} hue="blue" size={font} />
             </Button>

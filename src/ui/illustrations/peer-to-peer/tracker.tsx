@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -23,13 +24,8 @@ function Picture({ facts: { holders }, width, height }: PictureProps<Tracker>) {
   const y = floor - size / 2;
   return [false, true].map((isDown, day) => (
     <At key={day} y={day * (row + 8)}>
-      <rect
-        width={width}
-        height={row}
-        rx={12}
-        style={{ fill: isDown ? SCENERY.night : SCENERY.sky }}
-      />
-      <rect y={floor} width={width} height={row - floor} rx={10} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={row} rx={12} fill={isDown ? SCENERY.night : SCENERY.sky} />
+      <Scenery y={floor} width={width} height={row - floor} rx={10} fill={SCENERY.sand} />
       <Person id="Alice" x={asker} y={y} size={size} mood={isDown ? "worried" : "happy"} />
       <Bubble
         x={asker}

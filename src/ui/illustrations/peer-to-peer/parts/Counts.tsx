@@ -2,6 +2,7 @@
 import type { Ledger, Room } from "../../../../protocols/peer-to-peer/pictures.ts";
 import {
   At,
+  Chip,
   color,
   Emblem,
   Explained,
@@ -120,13 +121,14 @@ export function Favors({
   isDeciding,
 }: CountProps & { readonly ledger: Ledger; readonly isDeciding: boolean }) {
   const { width, height, floor, isWide, xOf } = layout;
-  const { you, nameOf } = useEnvironment();
+  const { you, nameOf, isForChild } = useEnvironment();
   const { owner, givers } = ledger;
   // During a decision, the previous offer would look like the answer.
   const offer = isDeciding ? null : ledger.offer;
   const speaker = xOf(room.desks.findIndex(({ id }) => id === owner));
   const reason = offer && REASONS[offer.why];
-  const [size, half] = isWide ? [15, 220] : [13, 172];
+  const [size, half, speech] = isWide ? [15, 220, height - 23] : [13, 172, height - 19];
+  const hue = offer ? "orange" : "gray";
   return (
     <>
       <Text
@@ -139,7 +141,7 @@ export function Favors({
         if (isServer || id === owner) return null;
         const gifts = givers.filter((giver) => giver === id).length;
         return (
-          <At key={id} x={xOf(i)} y={floor + 24}>
+          <At key={id} x={xOf(i)} y={floor + (isWide ? 20 : 15)}>
             <At opacity={gifts > 0 ? 1 : 0.3}>
               <Explained
                 as="Gifts: chunks recently received from this neighbor"
@@ -155,20 +157,24 @@ export function Favors({
               size={size + 3}
               hue={gifts > 0 ? "good" : "gray"}
             />
+            {offer && !isForChild && (
+              <Chip
+                y={isWide ? 31 : 25}
+                text={offer.to === id ? "unchoked" : "choked"}
+                hue={offer.to === id ? "good" : "gray"}
+                look={offer.to === id ? "solid" : "open"}
+                size={size}
+              />
+            )}
           </At>
         );
       })}
-      <path
-        d={`M${speaker} ${floor + 2} L${speaker - 9} ${height - (isWide ? 44 : 32)} h18 Z`}
-        style={{ fill: tint(offer ? "orange" : "gray", 0.6) }}
-      />
-      <At x={width / 2} y={height - (isWide ? 30 : 20)}>
-        <Panel
-          x={-half}
-          y={-1.2 * size}
-          width={2 * half}
-          height={2.4 * size}
-          hue={offer ? "orange" : "gray"}
+      <At x={width / 2} y={speech}>
+        <Panel x={-half} y={-1.2 * size} width={2 * half} height={2.4 * size} hue={hue} />
+        <path
+          d={`M${speaker - width / 2 - 12} ${1.5 - 1.2 * size} l12 ${floor + 6 - speech + 1.2 * size} l12 ${speech - floor - 6 - 1.2 * size}`}
+          strokeWidth={2}
+          style={{ fill: tint(hue, 0.11), stroke: color(hue) }}
         />
         {reason && <Emblem name={reason.emblem} x={1.6 * size - half} size={1.9 * size} />}
         <Text

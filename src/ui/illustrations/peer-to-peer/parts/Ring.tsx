@@ -5,6 +5,7 @@ import {
   Emblem,
   Head,
   SCENERY,
+  Scenery,
   Mark,
   SURFACE,
   Text,
@@ -32,7 +33,7 @@ interface PartProps {
 export function Track({ ring: { width, height, cx, cy, radius } }: PartProps) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <circle
         cx={cx}
         cy={cy}
@@ -50,6 +51,8 @@ interface PeerProps extends PartProps {
   /** The name to show, if this peer starts the lookup. */
   readonly name?: string | undefined;
   readonly isGone?: boolean;
+  /** The player to draw, if it isn't the one who always has this number. */
+  readonly id?: string;
 }
 
 /** The looks that none of the story's players has. */
@@ -58,7 +61,7 @@ const STRANGERS = [5, 4, 6, 7];
 const PLAYERS: Readonly<Record<number, string>> = { 8: "Alice", 56: "Dave" };
 
 /** Draws a player on the ring, with their number outside it. */
-export function Peer({ ring, number, hue, name, isGone = false }: PeerProps) {
+export function Peer({ ring, number, hue, name, isGone = false, id }: PeerProps) {
   const { placeOf, radius, disc, font } = ring;
   const [x, y] = placeOf(number);
   const [labelX, labelY] = placeOf(number, radius + disc + (name ? 1.6 : 0.8) * font);
@@ -75,7 +78,7 @@ export function Peer({ ring, number, hue, name, isGone = false }: PeerProps) {
           <Mark kind="cross" size={1.2 * disc} />
         ) : (
           <Head
-            id={PLAYERS[number] ?? ""}
+            id={id ?? PLAYERS[number] ?? ""}
             look={STRANGERS[Math.floor(number / 5) % STRANGERS.length]!}
             y={0.08 * disc}
             size={1.4 * disc}
