@@ -258,6 +258,7 @@ export interface Lengths {
 const MENU = menuOf(20);
 
 export const examples = [
+  fixedPicture("loop", { name: "agents/loop", title: "Inside b1: the agent loop" }),
   fixedPicture("tools", { name: "agents/tools", title: "Two standards" }),
   fixedPicture(
     "checkpoints",

@@ -3,7 +3,7 @@ import { useState } from "react";
 import type { Dish } from "../../../protocols/agents/menu.ts";
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Arrow, At, Chip, EDGE, Emblem, ExampleTag, SCENERY, Text } from "../kit/index.ts";
+import { Arrow, At, Chip, EDGE, Emblem, ExampleTag, SCENERY, Scenery, Text } from "../kit/index.ts";
 import type { Drawing, Hue, PictureProps } from "../kit/index.ts";
 import { AGENT_HUES, Robot } from "./parts/Agent.tsx";
 import { copy, save, START, type Desk, type Sheet } from "./parts/editing.ts";
@@ -103,7 +103,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
         }));
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <g aria-live="polite">
         <Chip x={width / 2} y={1.4 * font} {...verdictOf(desk)} look="solid" size={font + 1} />
       </g>

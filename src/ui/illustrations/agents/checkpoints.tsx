@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Explained,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -39,7 +40,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
   const isWon = saves + interval <= BUDGET;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width - 6} y={24} anchor="end" size={13} isStacked />
       <At x={0.12 * width} y={0.14 * height} scale={height / 370}>
         <Robot hue="orange" face={isWon ? "proud" : "glum"} />

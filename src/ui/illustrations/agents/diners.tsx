@@ -10,6 +10,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -101,7 +102,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const size = (hasMenus ? 0.6 : 0.72) * Math.min(step, row);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {OUTCOMES.map(([name, hue], i) => (
         <Chip
           key={name}

@@ -7,6 +7,7 @@ import {
   Emblem,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -22,7 +23,7 @@ function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Len
   const isChecked = steps[0]!.chance > accuracy;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Chip
         x={14}
         y={0.11 * height}

@@ -11,6 +11,7 @@ import {
   Link,
   Person,
   SCENERY,
+  Scenery,
   shareLeft,
   Text,
   Timer,
@@ -211,13 +212,13 @@ function Picture(props: Props) {
   const restaurant = <Front {...props} width={front} height={scene - 18} />;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery
         y={scene - 12}
         width={width}
         height={height - scene + 12}
         rx={10}
-        style={{ fill: SCENERY.wood }}
+        fill={SCENERY.wood}
       />
       <At x={6} y={8}>
         {facts.isLab ? (

@@ -7,6 +7,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -24,8 +25,8 @@ const TALKS = [
   {
     protocol: "MCP",
     purpose: "uses a tool",
-    request: "Look up\n“sopa.”",
-    reply: "“Soup”",
+    request: "Look up\n“ropa vieja.”",
+    reply: "“Beef stew”",
     hue: "purple",
   },
 ] as const;
@@ -34,7 +35,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [font, size, reach] = [width > 500 ? 21 : 13, width / 5.4, 0.1 * width];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width / 2} y={height - 22} size={13} />
       <At y={0.58 * height}>
         <Person id="c1" x={0.11 * width} size={size} mood="happy" />
