@@ -16,6 +16,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Bolt saves",
   ],
   "agents/checkpoints": ["4.2", ["Dishes between checkpoints", "5"]],
+  "agents/loop": ["2.4", "Call Dictionary", "Call Recipes", "Call Pantry", "Answer"],
   "agents/votes": ["7.4", "Hire Ace", "Hire Cog", "Hire Bolt’s copy"],
   "anti-entropy/lineup": [
     "1.6",
