@@ -40,7 +40,7 @@ for (const file of ["canvas", "lesson", "scenario"])
     await context.route(`**/assets/${file}-*.js`, (route) =>
       isBack ? route.continue() : route.abort(),
     );
-    await page.goto("./#/quorum?scene=2.1");
+    await page.goto("./#/mutual-exclusion?scene=1.1");
     // Every part of the page that needs the file shows its own error, and they appear one after another.
     const errors = page.getByRole("alert").filter({ hasText: /couldn’t (load|be loaded)/i });
     await expect(errors.first()).toBeVisible();

@@ -31,11 +31,9 @@ for (const size of [
     expect(wide).toBeLessThanOrEqual(0);
     const next = (await reader.button("Next").boundingBox())!;
     expect(next.height).toBeGreaterThanOrEqual(44);
-    for (const id of ["n1", "n2", "n3", "c1"]) {
-      const node = (await lab.node(id).boundingBox())!;
-      const caption = (await reader.caption.boundingBox())!;
-      expect(node.y + node.height, id).toBeLessThanOrEqual(caption.y);
-    }
+    const picture = (await lab.picture.boundingBox())!;
+    const caption = (await reader.caption.boundingBox())!;
+    expect(picture.y + picture.height).toBeLessThanOrEqual(caption.y);
     expect(await axeViolations(page)).toEqual([]);
     await reader.button("Next").tap();
     await reader.button("Show answer").tap();
@@ -44,7 +42,7 @@ for (const size of [
     // The exercise's preview has the same words, so wait for the exercise itself.
     await expect(reader.text.getByRole("group", { name: "Tools" })).toBeAttached();
     await page.evaluate(() => window.netsplit.ready);
-    await lab.link("n1", "n2").tap();
+    await lab.button("Link from A to B: cut link").tap();
     await expect(lab.link("n1", "n2")).toHaveAccessibleName(/cut/);
     await reader.button("Play").tap();
     await expect(reader.caption).toHaveText("Solved!");

@@ -28,6 +28,12 @@ test("a fast clock gives the earlier write the later timestamp", () => {
   });
 });
 
+test("A acknowledges Lima but keeps Oslo, whose timestamp is later", () => {
+  const store = figure("store", "6-fast-clock", 1.9);
+  expect(store).not.toHaveProperty("facts.rounds.0.kept");
+  expect(store).toHaveProperty("facts.rounds.1.kept", { n1: "Oslo" });
+});
+
 test("in the lab, a request to a crashed node fails, and a read of y doesn't complete it", () => {
   const script =
     "set workload off; crash n1; at 100ms client c1 read x via n1; at 2.5s client c1 read y via n3";

@@ -39,7 +39,6 @@ import { dynamoClient, type DynamoClientConfig } from "../../protocols/dynamo/cl
 import { dynamoInvariants } from "../../protocols/dynamo/invariants.ts";
 import { validateQuorums } from "../../protocols/dynamo/settings.ts";
 import { dynamoNode } from "../../protocols/dynamo/machine.ts";
-import { quorums } from "../../protocols/dynamo/figure.ts";
 import { staleness } from "../../protocols/dynamo/metrics.ts";
 import { quorumsOf, STRICT_QUORUM, type DynamoConfig } from "../../protocols/dynamo/state.ts";
 import { dynamoLegend, dynamoRenderers } from "../../protocols/dynamo/view.ts";
@@ -131,7 +130,6 @@ function variantOf({ servers = "5", keys: keyCount }: Choices) {
     availability("client", layout),
     latencies("latency", readWriteSeries),
     staleReads,
-    quorums,
     ...pictures,
     labPicture,
   ];

@@ -1,4 +1,4 @@
-/** Collects the facts for the pictures of the online store, of a write-back, and of two writes' timestamps. */
+/** Collects the facts for the pictures of the online store, of a write-back, and of two writes' order. */
 import {
   compareTags,
   defineChecks,
@@ -34,6 +34,8 @@ export interface Round {
   readonly heard: Readonly<Record<NodeId, string>>;
   /** The timestamp of each city that a read heard about. The lab doesn't record these. */
   readonly stamps?: Readonly<Record<string, Micros>>;
+  /** The city of each replica that acknowledged a write without storing it, because its own copy looked newer. */
+  readonly kept?: Readonly<Record<NodeId, string>>;
   /** The city that is being written, or that the read found. */
   readonly city: string;
   readonly stage: "open" | "done" | "failed";
@@ -148,7 +150,15 @@ const store = defineMetric<Rounds>({
         if (isWrite) return last?.isWrite && last.client !== peer ? [last, round] : [round];
         return [...(rounds.length < MAX_REQUESTS ? rounds : rounds.toSpliced(1, 1)), round];
       },
-      WriteAck: (rounds, { client, op }, { peer }) => amend(rounds, client, join(op, peer)),
+      WriteAck: (rounds, { client, op }, { peer }, world) =>
+        amend(rounds, client, (round) => {
+          const joined = join(op, peer)(round);
+          const own = (world.node(peer).disk as DynamoDisk).copies?.["x"];
+          const city = own ? formatValue(own.value) : round.city;
+          return joined.heard && city !== round.city
+            ? { ...joined, kept: { ...round.kept, [peer]: city } }
+            : joined;
+        }),
       ReadResponse: (rounds, { client, op, version }, { peer }) =>
         amend(rounds, client, join(op, peer, formatValue(version?.value), version?.tag.counter)),
     },
@@ -186,6 +196,13 @@ const writeBack = figureMetric("write-back", (): Illustration<null> => ({
   facts: null,
 }));
 
+const versions = figureMetric("versions", (): Illustration<null> => ({
+  type: "illustration",
+  name: "quorum/versions",
+  title: "The fix: number the versions",
+  facts: null,
+}));
+
 export interface Stamped {
   readonly city: string;
   readonly tag: Tag;
@@ -213,4 +230,4 @@ const timestamps = defineMetric<readonly Stamped[]>({
   }),
 });
 
-export const pictures = [store, plainStore, storeWithCarol, writeBack, timestamps];
+export const pictures = [store, plainStore, storeWithCarol, writeBack, versions, timestamps];

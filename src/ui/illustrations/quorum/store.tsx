@@ -2,17 +2,13 @@
 import type { Copy, Store } from "../../../protocols/dynamo/pictures.ts";
 import {
   At,
-  Bubble,
   Chip,
-  Clickable,
   Explained,
   Head,
   hueOf,
   Machine,
   Mark,
-  Person,
   SCENERY,
-  Speech,
   Text,
   Deadline,
   useEnvironment,
@@ -20,11 +16,13 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Postcard } from "./parts/City.tsx";
-import { Clock, OFFSETS } from "./parts/Clock.tsx";
+import { Clients } from "./parts/Clients.tsx";
+import { Clock } from "./parts/Clock.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
+import { Pairs } from "./parts/Pairs.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
-import { moodOfAlice, Street } from "./parts/Street.tsx";
+import { Street } from "./parts/Street.tsx";
 
 interface ReplicaProps {
   readonly copy: Copy;
@@ -137,93 +135,6 @@ function Replica({
   );
 }
 
-interface ClientsProps {
-  readonly facts: Store;
-  readonly layout: Layout;
-  readonly isDeciding: boolean;
-}
-
-function Clients({ facts, layout, isDeciding }: ClientsProps) {
-  const { clients, rounds } = facts;
-  const { xOf, person, isWide, isLab } = layout;
-  const max = isLab ? (isWide ? 130 : 88) : isWide ? 170 : clients.length < 3 ? 116 : 100;
-  // Three people on a phone have room for one bubble.
-  const speaker = rounds.at(-1)?.client ?? clients[0];
-  const { dialFor, nodeOf } = useEnvironment();
-  const isHandoff = facts.isPlain && facts.copies.some(({ isStandIn }) => isStandIn);
-  // Alice doesn't ship anything, so she has her own words for what she reads.
-  const last = rounds.at(-1);
-  const ownRead =
-    !isLab && last?.client === "c1" && !last.isWrite && last.isOver && last.stage === "done"
-      ? last.city
-      : null;
-  const bubbleAt = (i: number) =>
-    ({
-      x: (i === 0 ? 0.42 : -0.42) * person,
-      y: isWide ? -6 : 4,
-      side: i === 0 ? "right" : "left",
-      size: isWide ? (isLab ? 15 : 16) : 13,
-      max,
-    }) as const;
-  /** Returns whether a client's bubble is about the key that the lab's picture leaves out. */
-  const isOffTopic = (id: string): boolean => {
-    const node = nodeOf(id);
-    return /\by\b/.test(
-      (node?.waitingSince ? node.view.caption : node?.outcomes?.latest.text) ?? "",
-    );
-  };
-  // An old answer would compete with the latest two requests, or give away a decision. Once a parcel goes
-  // out, Alice reacts to that instead of her write.
-  const hasNews = (id: string): boolean =>
-    isLab
-      ? !isOffTopic(id)
-      : Boolean(nodeOf(id)?.waitingSince) ||
-        (!isDeciding &&
-          !isHandoff &&
-          rounds
-            .slice(id === "c1" && moodOfAlice(facts) ? -1 : -2)
-            .some(({ client }) => client === id));
-  // On a phone, the names make room for the clocks that the learner can set.
-  const isTight = !isWide && layout.ids.some((id) => dialFor(`clock ${id}`, OFFSETS));
-  return clients.map((id, i) => (
-    <At key={id} x={xOf(id)} y={person / 2 + 6}>
-      {isLab ? (
-        <Clickable
-          subject={{ type: "node", id }}
-          x={-person / 2}
-          y={-person / 2}
-          width={person}
-          height={person}
-        >
-          <Person id={id} size={person} />
-        </Clickable>
-      ) : (
-        <Person
-          id={id}
-          size={person}
-          mood={isDeciding ? "neutral" : id === "c1" ? moodOfAlice(facts) : undefined}
-        />
-      )}
-      <Chip y={person / 2 + (isTight ? 5 : 8)} text={id} size={13} />
-      {hasNews(id) &&
-        (isWide || clients.length < 3 || id === speaker) &&
-        (id === "c1" && ownRead ? (
-          <Bubble
-            {...bubbleAt(i)}
-            text={
-              ownRead === facts.home
-                ? `${ownRead}, that’s right!`
-                : `${ownRead}? But I\njust moved!`
-            }
-            hue={ownRead === facts.home ? "good" : "warning"}
-          />
-        ) : (
-          <Speech id={id} {...bubbleAt(i)} />
-        ))}
-    </At>
-  ));
-}
-
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
 function Sizes({
   facts: { sizes, rounds, lab, copies },
@@ -264,7 +175,7 @@ function Sizes({
 }
 
 function Picture({ facts: all, width, height, messages, ...step }: PictureProps<Store>) {
-  const { isForChild, nodeOf, you, isPlanning = false } = useEnvironment();
+  const { isForChild, dialFor, nodeOf, you, isPlanning = false } = useEnvironment();
   const isUp = (id: string) => nodeOf(id)?.status !== "crashed";
   // On a phone, the lab leaves out the healthy spares that a strict quorum never uses.
   const facts =
@@ -298,11 +209,21 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
   const { shared, verdict } = compare(isQuiet ? [] : compared, facts, layout);
   const last = known.at(-1);
   const { n, r, w } = facts.sizes;
-  // With five replicas, a real quorum can have gaps where replicas have crashed, so it has no single edge.
-  const hasEdges = isPlanning || facts.copies.length === 3;
+  // Bob has no part in the toy, so its scorecard takes his place.
+  const hasPairs = !isPlanning && !isForChild && !layout.isLab && dialFor("set r")?.isLive === true;
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      {street !== null && (
+        <At y={street}>
+          <Street
+            facts={facts}
+            width={width}
+            height={height - street}
+            isDeciding={deciding !== null}
+          />
+        </At>
+      )}
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
       {/* The planned quorums are drawn as far apart as they can be. */}
       {isPlanning && (
@@ -335,9 +256,12 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           }
         />
       ))}
-      <Quorums rounds={rounds} layout={layout} />
-      {hasEdges && (
-        <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
+      <Quorums rounds={rounds} layout={layout} isRace={isRace} />
+      <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
+      {hasPairs && (
+        <At x={width - 10} y={4}>
+          <Pairs facts={facts} cell={isWide ? 34 : 22} />
+        </At>
       )}
       {isWide && !isForChild && deciding === null && !isQuiet && (
         <Sizes facts={facts} y={top + tall / 2} isRace={isRace} />
@@ -354,7 +278,11 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
         />
       )}
       {layout.person > 0 && (
-        <Clients facts={facts} layout={layout} isDeciding={deciding !== null} />
+        <Clients
+          facts={hasPairs ? { ...facts, clients: ["c1"] } : facts}
+          layout={layout}
+          isDeciding={deciding !== null}
+        />
       )}
       {layout.isLab && layout.person > 0 && (
         <Text
@@ -368,16 +296,6 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           hue="gray"
           size={13}
         />
-      )}
-      {street !== null && (
-        <At y={street}>
-          <Street
-            facts={facts}
-            width={width}
-            height={height - street}
-            isDeciding={deciding !== null}
-          />
-        </At>
       )}
     </>
   );

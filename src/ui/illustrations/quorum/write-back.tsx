@@ -20,7 +20,8 @@ import {
 } from "../kit/index.ts";
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Landmark, Postcard } from "./parts/City.tsx";
+import { Landmark, Postcard, Surroundings } from "./parts/City.tsx";
+import { Countryside, ROAD } from "./parts/Countryside.tsx";
 import { readAfter, SHOPS } from "./parts/repairs.ts";
 
 const VERDICTS = {
@@ -42,10 +43,10 @@ function Road({ sentTo, width, size }: RoadProps) {
     width * (city === null ? 0.08 : city === "Rome" ? 0.33 : 0.75);
   return (
     <>
-      <rect y={-size} width={width} height={size + 22} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
+      <Countryside width={width} sky={size} />
       {["Rome", "Oslo"].map((city) => (
         <At key={city} x={xOf(city)}>
+          <Surroundings city={city} size={size} />
           <Landmark city={city} y={-0.33 * size} size={size} />
           <Chip y={10} text={city} hue={hueOf(city)} look="solid" size={13} />
         </At>
@@ -193,7 +194,7 @@ function Picture({ width, height }: PictureProps<null>) {
           )}
         </At>
       </g>
-      <At y={height - 22}>
+      <At y={height - ROAD}>
         <Road sentTo={sentTo} width={width} size={isWide ? 74 : 46} />
       </At>
       <Cheer when={isWon} />

@@ -51,6 +51,41 @@ export function Landmark({ city, size, ...place }: CityProps) {
   );
 }
 
+/** Draws the trees and houses behind a landmark of this size, which stands on the origin. */
+export function Surroundings({ city, size }: CityProps) {
+  return (
+    <At scale={size / 40}>
+      <g strokeWidth={0.7} style={{ stroke: EDGE, fill: tint("green", 0.6) }}>
+        {city === "Rome" && (
+          <>
+            <path d="M-24 0 q-5 -10 0 -24 q5 14 0 24 Z M-31 0 q-4 -8 0 -18 q4 10 0 18 Z" />
+            <path
+              d="M12 0 V-20 a8 9 0 0 1 16 0 V0 Z M12 -20 H28 M20 -29 v-4 M16 -16 v11 M20 -16 v11 M24 -16 v11"
+              style={{ fill: SCENERY.sand }}
+            />
+          </>
+        )}
+        {city === "Oslo" && (
+          <>
+            <path d="M-31 0 l4 -8 h-2 l5 -10 l5 10 h-2 l4 8 Z" />
+            <path
+              d="M19 0 V-22 l9 -9 l9 9 V0 Z M17 -20 l11 -11 l11 11"
+              style={{ fill: SCENERY.velvet }}
+            />
+          </>
+        )}
+        {city === "Lima" && (
+          <>
+            <circle cx={24} cy={-33} r={6} stroke="none" style={{ fill: SCENERY.sun }} />
+            <path d="M-25 0 q3 -13 0 -25 h2 q4 12 2 25 Z" style={{ fill: SCENERY.wood }} />
+            <path d="M-24 -25 q-8 -3 -12 4 q1 -11 12 -6 q-2 -8 -8 -7 q8 -4 9 6 q9 -6 12 4 q-6 -4 -13 -1 Z" />
+          </>
+        )}
+      </g>
+    </At>
+  );
+}
+
 /** Draws a city on a card that is three quarters as high as it is wide. */
 export function Postcard({ city, size, ...place }: CityProps) {
   const hue = hueOf(city);

@@ -130,11 +130,13 @@ interface TrayProps {
   readonly layout: Layout;
   /** Whether a later request is the focus, so this one leaves out its details. */
   readonly isPast: boolean;
+  /** Whether two writes compete, so that what matters is the answer to each client. */
+  readonly isRace: boolean;
 }
 
-function Tray({ round, layout, isPast }: TrayProps) {
+function Tray({ round, layout, isPast, isRace }: TrayProps) {
   const { ids, left, right, step, row, body, isWide, xOf, columnOf } = layout;
-  const { client, isWrite, need, heard, stamps, stage, city } = round;
+  const { client, isWrite, need, heard, stamps, kept, stage, city } = round;
   const { isForChild } = useEnvironment();
   const stamped = (one: string): string =>
     stamps?.[one] && body > 88 && !isForChild && !isPast
@@ -199,7 +201,16 @@ function Tray({ round, layout, isPast }: TrayProps) {
           ))}
       {members.map((id) => (
         <At key={id} x={xOf(id)}>
-          {isWrite ? (
+          {kept?.[id] ? (
+            <Chip text={`kept ${kept[id]}`} hue={hueOf(kept[id])} size={13} />
+          ) : isWrite && isRace && id === round.coordinator && stage !== "open" ? (
+            <Chip
+              text={stage === "done" ? "“Saved”" : "Timeout"}
+              hue={stage === "done" ? "good" : "gray"}
+              look="solid"
+              size={13}
+            />
+          ) : isWrite ? (
             <Mark kind="check" size={row - 9} />
           ) : body > 80 ? (
             <Chip
@@ -226,12 +237,13 @@ function Tray({ round, layout, isPast }: TrayProps) {
   );
 }
 
-export function Quorums({ rounds, layout }: QuorumsProps) {
+export function Quorums({ rounds, layout, isRace }: QuorumsProps & Pick<TrayProps, "isRace">) {
   const { trays, row } = layout;
   return rounds.map((round, i) => (
     <At key={`${round.client} ${round.op}`} y={trays + (i + 0.5) * row}>
       <Tray
         isPast={i < rounds.length - 1 && round.stage !== "open"}
+        isRace={isRace}
         round={round}
         layout={layout}
       />
@@ -250,10 +262,13 @@ export function Edges({
 }: QuorumsProps & { readonly planned: Store["sizes"] | undefined }) {
   const { dialFor } = useEnvironment();
   const { left, right, step, body, trays, row } = layout;
+  if (layout.isLab) return null;
   return [true, false].map((isWrite, i) => {
     const setting = isWrite ? "set w" : "set r";
     const need = dialFor(setting)?.value ?? planned?.[isWrite ? "w" : "r"];
-    if (need === undefined) return null;
+    // With five replicas, a real quorum can have gaps, so it has no single edge.
+    if (need === undefined || (!planned && layout.ids.length !== 3 && rounds[i]?.stage === "done"))
+      return null;
     const hue = isWrite ? "orange" : "blue";
     const inset = (step - body) / 2 + 3;
     const edgeOf = (size: number) =>

@@ -9,12 +9,12 @@ import {
   hueOf,
   Mark,
   Person,
-  SCENERY,
   Token,
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { Landmark } from "./City.tsx";
+import { Landmark, Surroundings } from "./City.tsx";
+import { Countryside, ROAD, Warehouse } from "./Countryside.tsx";
 
 const CITIES = ["Rome", "Oslo", "Lima"];
 /** The role-play's choices that are worded differently from their city. */
@@ -47,7 +47,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
   // Lima stays off the road until the story goes there.
   const cities = you !== null || [home, ...sent].includes("Lima") ? CITIES : CITIES.slice(0, 2);
   const isWide = width > 500;
-  const ground = height - 22;
+  const ground = height - ROAD;
   const size = isWide ? 80 : 50;
   const depot = isWide ? 70 : 0;
   const xOf = (city: string): number =>
@@ -55,12 +55,19 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
   const latest = sent.at(-1);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <rect y={ground} width={width} height={22} rx={8} style={{ fill: SCENERY.grass }} />
+      <At y={ground}>
+        <Countryside width={width} sky={isWide && facts.rounds.length < 3 ? 96 : ground} />
+        {isWide && (
+          <At x={44}>
+            <Warehouse />
+          </At>
+        )}
+      </At>
       {cities.map((city) => {
         const hold = actionOn({ type: "choice", label: HOLDS[city] ?? "" }) && HOLDS[city];
         return (
           <At key={city} x={xOf(city)} y={ground}>
+            {!hold && <Surroundings city={city} size={size} />}
             <Clickable
               subject={{ type: "choice", label: hold ?? CHOICES[city] ?? city }}
               x={-0.7 * size}
@@ -101,7 +108,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
         );
       })}
       {isWide && (
-        <At x={latest === undefined ? 40 : xOf(latest) - 108} y={ground - 14}>
+        <At x={latest === undefined ? 50 : xOf(latest) - 108} y={ground - 8}>
           <g transform="scale(-1 1)">
             <Emblem name="delivery-truck" size={54} />
           </g>
