@@ -374,7 +374,7 @@ test("sent requests are marked, and a learner who has made a move can skip to th
 test("a link that the scene left out appears once an attempt uses it", async ({ page }) => {
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/cap?scene=2.exercise");
+  await page.goto("./#/cap?scene=1.exercise");
   await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
   await expect(lab.link("n3", "c2")).toHaveCount(0);
   await page.evaluate((script) => window.netsplit.do(script), "client c2 read x via n3");

@@ -42,7 +42,7 @@ test("a child gets no student's figure, and controls use the story's words", asy
   await reader.setLevel("Like I’m five");
   await expect(page.getByText("Request timeline")).toBeHidden();
   await page.evaluate(() => (location.hash = "#/cap?scene=1.2"));
-  await expect.poll(async () => (await measureDrawing(page)).texts).toContain("Meet at Park!");
+  await expect(page.locator("#stage")).toContainText("Meet at Park!");
 
   await visit(page, "#/circuit-breaker?scene=3.3");
   await reader.button("Your turn").click();

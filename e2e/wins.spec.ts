@@ -45,10 +45,10 @@ test("a win throws confetti and leaves its photo in the summary's album", async 
 
   await test.step("an exercise without an illustration leaves a photo of the canvas", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await reader.goTo("cap", "2.exercise");
+    await reader.goTo("cap", "1.exercise");
     await expect(reader.button("Back to lesson")).toBeVisible();
     await page.evaluate(() => window.netsplit.ready);
-    await reader.solve(scenesOf("cap").scenes[1]!.turn!);
+    await reader.solve(scenesOf("cap").scenes[0]!.turn!);
     // A photo is in a closed shadow root, so the test records it on its way in.
     const photos = await page.evaluateHandle(() => {
       const canvases: HTMLCanvasElement[] = [];

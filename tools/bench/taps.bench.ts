@@ -53,6 +53,7 @@ interface Case {
 
 const PLAY = '[aria-label="Playback controls"] button[aria-keyshortcuts="Space"]';
 const NODE = '[data-node="n2"]';
+const SERVER = '[data-node="s1"]';
 const LEVELS = ['input[value="five"]', 'input[value="student"]'];
 const MENU = "header [popovertarget]";
 const TEXT = '[aria-label="Explanation"]';
@@ -65,9 +66,9 @@ const CASES: readonly Case[] = [
   { name: "lesson: an answer", address: "#/cap?scene=1.2q", controls: ANSWERS, result: TEXT },
   {
     name: "lesson: a node",
-    address: "#/cap?scene=1.2q",
-    controls: [NODE],
-    result: NODE,
+    address: "#/system-models?scene=1.1q",
+    controls: [SERVER],
+    result: SERVER,
   },
   { name: "lesson: the level", address: "#/cap", controls: LEVELS, result: TEXT, menu: MENU },
   { name: "lab: Play", address: LAB, controls: [PLAY], result: PLAY },

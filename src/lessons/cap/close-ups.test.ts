@@ -9,7 +9,7 @@ test("CP mode gives up availability", () => {
 });
 
 test("a client that gets an error has no meeting place", () => {
-  const figure = figureOf(play(scenario, "10-a-linearizable-read.txt", 3.5), "meeting");
+  const figure = figureOf(play(scenario, "10-try-again.txt", 3.55), "meeting");
   expect(figure).toHaveProperty("rows.0.cards.0", expect.objectContaining({ value: "?" }));
 });
 

@@ -20,7 +20,7 @@ test("a refused write leaves Alice at the zoo, but a refused read leaves her wit
   expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "town")).toMatchObject({
     facts: { places: { c1: "Zoo", c2: "Zoo" }, wasRefused: true },
   });
-  expect(figureOf(play(scenario, "10-a-linearizable-read.txt", 3.6), "town")).not.toHaveProperty(
+  expect(figureOf(play(scenario, "10-try-again.txt", 3.55), "town")).not.toHaveProperty(
     "facts.places.c1",
   );
 });
@@ -59,4 +59,12 @@ test("the final challenge's picture follows a read that is forwarded twice", () 
     ["n5", "n2"],
     ["n2", "n1"],
   ]);
+});
+
+test("only the first scene's town is an introduction", () => {
+  const run = play(scenario, "1-two-promises.txt", 1.65);
+  expect(figureOf(run, "introduction")).toMatchObject({
+    facts: { isIntroduction: true, places: { c1: "Park" } },
+  });
+  expect(figureOf(run, "town")).not.toHaveProperty("facts.isIntroduction");
 });

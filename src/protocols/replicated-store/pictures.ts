@@ -52,6 +52,8 @@ export interface Town extends Majorities, Omit<Meeting, "results"> {
   readonly mode: Mode;
   /** Whether messages take at least a second from Alice's replica to Bob's. */
   readonly hasSlowLink: boolean;
+  /** Whether this is the first scene, which comes before the lesson names any mode. */
+  readonly isIntroduction?: boolean;
 }
 
 function copyIn(node: NodeState): Copy {
@@ -137,6 +139,15 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
   }),
 };
 
+const introduction: typeof town = {
+  ...town,
+  id: "introduction",
+  figure(state, world): Illustration<Town> {
+    const figure = town.figure!(state, world) as Illustration<Town>;
+    return { ...figure, facts: { ...figure.facts, isIntroduction: true } };
+  },
+};
+
 /** Scene 6's exercise draws every link between the town's replicas. */
 const resends: typeof town = {
   ...town,
@@ -168,7 +179,7 @@ const route = defineMetric<Wires["route"]>({
   read: () => [],
 });
 
-/** The final challenge's picture, which draws the town's links one by one. */
+/** Draws the town's links one by one, for scene 2's exercise and the final challenge. */
 const wires: VisualMetric<readonly [readonly [Meeting, Counts], Wires["route"]]> = {
   id: "wires",
   start: (world) => [town.start(world), route.start(world)],
@@ -245,7 +256,7 @@ const proof = figureMetric("proof", (world): Illustration<Proof> => {
   return {
     type: "illustration",
     name: "cap/proof",
-    title: "The proof: drag to try every answer",
+    title: "The proof: try every answer",
     facts,
   };
 });
@@ -267,6 +278,7 @@ const base = figureMetric("base", (): Illustration<null> => ({
 export const pictures = [
   base,
   town,
+  introduction,
   wires,
   resends,
   distances,

@@ -18,8 +18,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
+import { Button } from "../kit/Button.tsx";
 import { Crack, Note } from "./parts/Things.tsx";
 
 interface WorldProps {
@@ -129,7 +128,7 @@ function Worlds({ facts, answer, width, height }: Omit<WorldProps, "didWrite">) 
       <Chip
         x={left + span / 2}
         y={height / 2}
-        text={`${facts[1].id} sees the same`}
+        text={isWide ? "Same view" : "Same"}
         hue="blue"
         look="solid"
         size={isWide ? 18 : 13}
@@ -142,38 +141,47 @@ function Worlds({ facts, answer, width, height }: Omit<WorldProps, "didWrite">) 
 const CONTROL = 62;
 
 function Picture({ facts, width, height }: PictureProps<Proof>) {
-  const [choice, setChoice] = useState(0);
+  // The learner has just watched Bob's replica give the first answer.
+  const [tried, setTried] = useState<readonly number[]>([0]);
   const answers = [...facts.toReversed().map(({ values }) => values[0] ?? "nothing"), null];
-  const format = (i: number) => (answers[i] ? `Say ${answers[i]}` : "Wait");
-  const xOf = (i: number) => width * (0.1 + 0.21 * i);
-  const [stops, size] = [[...answers.keys()], width > 500 ? 18 : 14];
-  const answer = answers[choice] ?? null;
-  const dial = createDial("The answer", stops, [choice, setChoice], format);
+  const choice = tried.at(-1)!;
+  const [pitch, size] = [width / answers.length, width > 500 ? 16 : 13];
   return (
     <>
-      <Worlds facts={facts} answer={answer} width={width} height={height - CONTROL} />
-      <ExampleTag x={10} y={height - CONTROL - 13} anchor="start" size={13} />
-      {stops.map((i) => (
-        <Text
-          key={i}
-          x={xOf(i)}
-          y={height - 44}
-          text={format(i)}
-          size={size}
-          hue={i === choice ? "blue" : "gray"}
-        />
-      ))}
-      <g aria-live="polite">
-        <Chip
-          x={0.8 * width}
-          y={height - 30}
-          text={answer === null ? "Not available" : "Not consistent"}
-          hue="bad"
-          look="solid"
-          size={size + 1}
-        />
-      </g>
-      <Thumb dial={dial} at={(i) => [xOf(i), height - 18]} />
+      <Worlds
+        facts={facts}
+        answer={answers[choice] ?? null}
+        width={width}
+        height={height - CONTROL}
+      />
+      <ExampleTag x={10} y={height - CONTROL - (width > 500 ? 15 : 7)} anchor="start" size={13} />
+      {answers.map((answer, i) => {
+        const label = answer === null ? "Wait" : `Say ${answer}`;
+        const cost = answer === null ? "Not available" : "Not consistent";
+        const isTried = tried.includes(i);
+        return (
+          <At key={i} x={(i + 0.5) * pitch} y={height - 29}>
+            <Button
+              label={isTried ? `${label}: ${cost}` : label}
+              width={pitch - 10}
+              height={52}
+              onPress={() => setTried([...tried.filter((one) => one !== i), i])}
+            >
+              {i === choice ? (
+                <Chip y={-11} text={label} hue="blue" look="solid" size={size} />
+              ) : (
+                <Text y={-11} text={label} hue="blue" size={size} />
+              )}
+              <Text
+                y={13}
+                text={isTried ? cost : "Try it"}
+                hue={isTried ? "bad" : "gray"}
+                size={size}
+              />
+            </Button>
+          </At>
+        );
+      })}
     </>
   );
 }

@@ -33,7 +33,7 @@ function Guarantee({
 }) {
   const [text, isViolated] =
     letter === "C" ? ["Consistent", facts.wasStale] : ["Available", facts.wasRefused];
-  const { isCut } = useEnvironment();
+  const { isCut, nodeOf } = useEnvironment();
   // A partition puts both of the CA guarantees at risk, until the database gives one of them up.
   const isAtRisk =
     facts.mode === "CA" &&
@@ -42,13 +42,18 @@ function Guarantee({
     isCut(facts.copies[0]!.id, facts.copies.at(-1)!.id);
   const kind = isViolated
     ? "cross"
-    : facts.mode.includes(letter) && !isAtRisk
+    : facts.isIntroduction || (facts.mode.includes(letter) && !isAtRisk)
       ? "check"
       : "unknown";
   // Only a read can violate consistency, but the next one is now certain to.
   const isDoomed = letter === "C" && isErased(facts);
-  const doubt = isDoomed ? "until next read" : isAtRisk ? "at risk" : "no guarantee";
-  const note = kind === "unknown" ? doubt : letter === "C" && behindIn(facts) && "no stale read";
+  const doubt = isDoomed ? "a write was lost" : isAtRisk ? "at risk" : "no guarantee";
+  const hasError = FRIENDS.some((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
+  const remark =
+    letter === "C"
+      ? behindIn(facts) && "no stale read"
+      : isViolated && !hasError && "earlier error";
+  const note = kind === "unknown" ? doubt : remark;
   return (
     <>
       <Mark kind={isDoomed ? "alert" : kind} size={1.35 * size} />
@@ -171,7 +176,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isWide = width > 500;
   const hasNetwork = height > 250;
   const hasGuarantees =
-    deciding === null && storyOf(facts) === "meeting" && (isWide || !hasNetwork);
+    deciding === null &&
+    storyOf(facts) === "meeting" &&
+    (isWide || !hasNetwork) &&
+    // The first scene defines the guarantees once Bob has his answer.
+    (!facts.isIntroduction || "c2" in facts.places);
   const top = hasNetwork ? height - (isWide ? 112 : 76) : isWide ? 36 : 28;
   const area = { facts, width, height: top - 6, deciding };
   return (
@@ -186,7 +195,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Friends {...area} />
         </>
       )}
-      {hasNetwork && isWide && deciding === null && <Mode facts={facts} />}
+      {hasNetwork && isWide && deciding === null && !facts.isIntroduction && <Mode facts={facts} />}
       {hasGuarantees &&
         (["C", "A"] as const).map((letter, i) => (
           <At

@@ -1,4 +1,4 @@
-/** The final challenge's picture: Alice's replica, Bob's, and the three between them, with every link that can be cut. */
+/** Draws Alice's replica, Bob's, and the three between them, with every link that can be cut. */
 import type { Wires } from "../../../protocols/replicated-store/pictures.ts";
 import {
   along,
@@ -19,7 +19,7 @@ import { Letter } from "./parts/Letter.tsx";
 import { placesIn } from "./parts/Network.tsx";
 import { Replica } from "./parts/Replica.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
-import town, { Friends } from "./town.tsx";
+import town, { Friends, Mode } from "./town.tsx";
 
 const ENDS = ["n1", "n5"];
 const MIDDLE = ["n2", "n3", "n4"];
@@ -35,7 +35,7 @@ const WIDE = { side: 180, level: 194, pitch: 92, arch: 168, floor: 336 };
 const NARROW = { side: 46, level: 212, pitch: 78, arch: 146, floor: 330 };
 
 function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
-  const { isCutEitherWay } = useEnvironment();
+  const { isCutEitherWay, isChallenge } = useEnvironment();
   const isWide = width > 500;
   const { side, level, pitch, arch, floor } = isWide ? WIDE : NARROW;
   const copies = facts.copies.slice(0, ENDS.length + MIDDLE.length);
@@ -91,7 +91,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
         return (
           <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
             <Replica copy={copy} isWide={isWide && isEnd} isHidden={false} hasVersion={false} />
-            {isEnd && (
+            {isEnd && isChallenge && (
               <Explained as="Reach: the replicas that it can contact directly, counting itself">
                 <Chip
                   y={isWide ? 74 : 60}
@@ -125,15 +125,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
       <Friends facts={facts} width={width} height={floor} deciding={null} />
       {isWide && (
         <>
-          <Chip
-            x={12}
-            y={26}
-            anchor="start"
-            text={`${facts.mode} mode`}
-            hue="ink"
-            look="solid"
-            size={19}
-          />
+          <Mode facts={facts} />
           <At y={floor + 4}>
             <Stakes facts={facts} width={width} height={height - floor - 4} deciding={null} />
           </At>

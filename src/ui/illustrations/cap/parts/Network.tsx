@@ -102,6 +102,8 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
     const count = facts.counts[client];
     const isKnown = count && (deciding ?? count.heard[0]) === count.heard[0];
     if (!isKnown || facts.mode !== "CP" || isDown(count.heard[0]!)) return [];
+    // The first scene counts only Alice's write, until Bob asks.
+    if (facts.isIntroduction && facts.counts["c2"]) return [];
     // The write that stored the first value happened before the story began.
     if (count.phase === "store" && copies.every(({ version }) => version <= 1)) return [];
     const heard = [...new Set([...count.heard, ...arriving])];
@@ -188,6 +190,15 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           shared={heard.map((id) => i > 0 && groups[0]!.heard.includes(id))}
         />
       ))}
+      {facts.isIntroduction && (
+        <path
+          d={[ids[0]!, ids.at(-1)!]
+            .flatMap((a) => ids.map((b) => `M${at(a).join()} L${at(b).join()}`))
+            .join(" ")}
+          strokeWidth={1.5}
+          style={{ stroke: FAINT }}
+        />
+      )}
       {FRIENDS.map((id, i) => (
         <path
           key={id}
