@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Machine,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -111,7 +112,7 @@ function Picture(props: Props) {
   const { place, size, text } = layoutOf(props);
   return (
     <>
-      <rect width={props.width} height={props.height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={props.width} height={props.height} rx={12} fill={SCENERY.wall} />
       <rect
         width={0.48 * props.width}
         height={props.height}
