@@ -30,7 +30,8 @@ export function lazy<Component extends (props: never) => ReactNode>(
     arrivals.dispatchEvent(new Event("arrived"));
   });
   function Lazy(props: object) {
-    if (!Loaded) use(fetch());
+    // React requires `use` in every render. It doesn't suspend for a promise that is marked as fulfilled.
+    use(Loaded ? Object.assign(fetch(), { status: "fulfilled" }) : fetch());
     return Loaded && <Loaded {...props} />;
   }
   return Object.assign(Lazy as unknown as Component, { fetch });
