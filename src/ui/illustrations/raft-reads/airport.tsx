@@ -7,6 +7,7 @@ import {
   Emblem,
   Link,
   SCENERY,
+  Scenery,
   Token,
   useEnvironment,
   type Drawing,
@@ -183,6 +184,11 @@ const NARROW: Plan = {
   },
 };
 
+/** A suitcase beside each traveler. */
+const LUGGAGE = [102, 578]
+  .map((x) => `M${x} 419h40v25h-40zm13 0v-6h14v6m-19 0v25m24 0v-25`)
+  .join("");
+
 /** Draws the links. A client's link appears only while it matters: with its latest message, or as a move. */
 function Links({
   plan,
@@ -282,7 +288,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const hasWalls = deciding === null && actionOn({ type: "link", from: "n1", to: "n3" }) === null;
   // The final challenge's plan takes the skyline's place.
   const timeout = isPlanning && dialFor("set election-timeout");
-  const floor = 0.57 * height;
+  const floor = 0.48 * height;
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
     if (facts.usesLeases) return <Hourglass desk={desk} time={time} isWide={isWide} />;
@@ -290,14 +296,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   };
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery
         y={floor}
         width={width}
         height={height - floor}
         rx={6}
-        opacity={0.6}
-        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+        fill={isForChild ? SCENERY.grass : SCENERY.stone}
       />
       <Skyline
         tour={facts}
@@ -307,12 +312,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         isHidden={deciding !== null || Boolean(timeout)}
       />
       {!isForChild && (
-        <path
-          d={`M0 ${plan.window} H${width}`}
-          strokeWidth={4}
-          strokeLinecap="butt"
-          style={{ stroke: EDGE }}
-        />
+        <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.wood }}>
+          {/* Draws the windowsill and the baseboard. */}
+          <path d={`M1 ${plan.window - 2}H${width - 1}v7H1zM1 ${floor - 8}H${width - 1}v8H1z`} />
+          {isWide && <path d={LUGGAGE} style={{ fill: SCENERY.velvet }} />}
+        </g>
       )}
       {gates.length === 0 && !timeout && (
         <Emblem

@@ -215,7 +215,7 @@ export function Board({ desk, width, height, isUnknown, isStale, isPlain }: Boar
   );
 }
 
-/** Draws the four steps of ReadIndex on a clipboard, with the servers that have confirmed the leader. */
+/** Draws the two questions of ReadIndex on a clipboard, with the servers that have confirmed the leader. */
 export function Checklist({
   check,
   ids,
@@ -227,46 +227,40 @@ export function Checklist({
 }) {
   const { isForChild } = useEnvironment();
   const { readIndex, backers } = check;
-  const hue = 2 * backers.length > ids.length ? "good" : "warning";
-  const index = readIndex === null ? "no index yet" : `index #${readIndex}`;
-  const count = `${backers.length} of ${ids.length} agree`;
+  const [isNoted, isBacked] = [readIndex !== null, 2 * backers.length > ids.length];
+  const hue = isNoted && isBacked ? "good" : "warning";
+  const status = isNoted ? (isBacked ? "can answer" : "must wait") : "no-op first";
   if (!isWide)
     return (
       <Chip
-        text={isForChild ? count : `${index}\n${count}`}
-        hue={readIndex === null ? "warning" : hue}
+        text={isNoted ? `Still leader?\n${backers.length} of ${ids.length} agree` : status}
+        hue={hue}
         size={13}
       />
     );
-  // A server applies an entry as soon as it's committed, so a read index is always applied.
-  const [isNoted, isBacked] = [readIndex !== null, hue === "good"];
-  const steps = [
-    [-52, isNoted, isNoted ? `index is #${readIndex}` : "no index yet"],
-    [-29, isBacked, "still leader?"],
-    [38, isNoted, isNoted ? `applied #${readIndex}` : "apply"],
-    [61, isNoted && isBacked, "answer"],
-  ] as const;
+  const question = (y: number, isDone: boolean, text: string) => (
+    <At y={y}>
+      <Mark kind={isDone ? "check" : "waiting"} x={-46} size={17} />
+      <Text x={-34} anchor="start" text={text} />
+    </At>
+  );
   return (
     <>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
         <rect x={-59} y={-72} width={118} height={148} rx={7} style={{ fill: SCENERY.paper }} />
         <rect x={-20} y={-78} width={40} height={12} rx={4} style={{ fill: SCENERY.metal }} />
       </g>
-      {steps
-        .filter((_, i) => !isForChild || i % 2 === 1)
-        .map(([y, isDone, text]) => (
-          <At key={y} y={y}>
-            <Mark kind={isDone ? "check" : "waiting"} x={-46} size={17} />
-            <Text
-              x={-34}
-              anchor="start"
-              text={text}
-              hue={text.includes("#") ? "purple" : undefined}
-            />
-          </At>
-        ))}
+      {!isForChild && (
+        <>
+          {question(-54, isNoted, "Last commit?")}
+          {/* A server applies an entry as soon as it's committed, so a read index is always applied. */}
+          <Text y={-36} text={isNoted ? `#${readIndex}, applied` : "not sure yet"} hue="purple" />
+        </>
+      )}
+      {question(-13, isBacked, "Still leader?")}
+      <Chip y={60} text={status} hue={hue} look="solid" size={13} />
       {ids.map((id, i) => (
-        <At key={id} x={34 * (i - 1)} y={-5}>
+        <At key={id} x={34 * (i - 1)} y={11}>
           {backers.includes(id) ? (
             <Explained
               as="Confirmation: this server still accepts the leader"
@@ -277,7 +271,7 @@ export function Checklist({
           ) : (
             <Mark kind="unknown" size={18} />
           )}
-          <Text y={21} text={id} size={13} />
+          <Text y={22} text={id} size={13} />
         </At>
       ))}
     </>
