@@ -8,5 +8,5 @@ export function withReason(vote: string, voter: Train, { compared: theirs, hub }
   if (lead > 0 !== (vote === "no")) return vote;
   if (mine.term === theirs.term)
     return `${vote}: my log is ${lead > 0 ? "longer" : lead < 0 ? "shorter" : "the same"}`;
-  return `${vote}: term ${mine.term} ${lead > 0 ? "beats" : "loses to"} ${hub}’s term ${theirs.term}`;
+  return `${vote}: ${lead > 0 ? "my" : `${hub}’s`} term ${Math.max(mine.term, theirs.term)} entry is newer`;
 }
