@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Batch, Duel, Factory, Jars, Rounds } from "../../protocols/paxos/factory.ts";
+import type { Memory } from "../../protocols/paxos/memory.ts";
 import type { Race } from "../../protocols/paxos/race.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -24,6 +25,31 @@ test("the majority that chose fig shares an acceptor with the one that answered 
 
 test("an acceptor that forgets lets a second value be chosen", () => {
   expect(factsOf<Batch>("jars", "5-forgetful", 2.6)).toEqual({ label: "fig", jam: "kiwi" });
+});
+
+test("after a crash, B reports fig only if it saved fig to disk", () => {
+  expect(factsOf<Memory>("memory", "5-forgetful", 2.2)).toEqual({
+    accepted: { value: "fig", written: false },
+    hasCrashed: true,
+    report: null,
+    batch: { label: "fig", jam: "kiwi" },
+  });
+  expect(factsOf<Memory>("memory", "5-durable", 2.2)).toEqual({
+    accepted: { value: "fig", written: true },
+    hasCrashed: true,
+    report: "fig",
+    batch: { label: "fig", jam: "fig" },
+  });
+});
+
+test("Bob’s ballot 2 succeeds only if Alice backs off", () => {
+  const outcomes = ["7-outbid", "7-backoff"].map((script) =>
+    factsOf<Race>("turns", script, 3.35).attempts.map(({ end }) => end?.isChosen),
+  );
+  expect(outcomes).toEqual([
+    [false, false, false, false, false, undefined, undefined],
+    [false, true, true],
+  ]);
 });
 
 test("with slow disks, Bob’s prepare beats Alice’s accept to the acceptors", () => {
@@ -50,6 +76,16 @@ test("Carol makes the batch only after her own ballot succeeds", () => {
 test("the duel ends while Alice backs off", () => {
   const { bidders } = factsOf<Duel>("duel", "7-outbid", 11.87);
   expect(bidders.map(({ state }) => state)).toEqual(["backingOff", "done"]);
+});
+
+test("both proposers finish, and only Alice had to wait", () => {
+  expect(factsOf<Duel>("duel", "7-outbid", 15.5)).toMatchObject({
+    bidders: [
+      { state: "done", hasWaited: true },
+      { state: "done", hasWaited: false },
+    ],
+    batch: { label: "kiwi", jam: "kiwi" },
+  });
 });
 
 test("Carol duels with Alice", () => {

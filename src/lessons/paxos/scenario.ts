@@ -6,8 +6,9 @@ import { lesson, SECOND, uniformMs, DEFAULT_FAULTS } from "#sdk";
 import { pictures } from "../../protocols/paxos/factory.ts";
 import { ballots } from "../../protocols/paxos/figure.ts";
 import { consensus, p2c } from "../../protocols/paxos/invariants.ts";
+import { memory } from "../../protocols/paxos/memory.ts";
 import { acceptances, cost, decided, health } from "../../protocols/paxos/metrics.ts";
-import { race } from "../../protocols/paxos/race.ts";
+import { race, turns } from "../../protocols/paxos/race.ts";
 import { paxosLegend, paxosRenderers, valueRenderers } from "../../protocols/paxos/view.ts";
 import { ACCEPTOR } from "../../protocols/paxos/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -69,7 +70,7 @@ export const scenario = lesson({
     progress: ["A learner waited too long for a value", "The news took too long!"],
     p2c: ["A proposal was unsafe", "Another fruit might have won already!"],
   },
-  metrics: [acceptances, cost, decided, health, ballots, race, ...pictures],
+  metrics: [acceptances, cost, decided, health, ballots, memory, race, turns, ...pictures],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0.1, duplication: 0.1, down: 2 },
   renderers: paxosRenderers,
   legend: paxosLegend,

@@ -92,6 +92,7 @@ export interface Duel {
     readonly id: NodeId;
     readonly state: string;
     readonly ballots: readonly Ballot[];
+    readonly hasWaited: boolean;
   }[];
   readonly batch: Batch;
 }
@@ -102,6 +103,8 @@ interface Records {
   readonly support: Readonly<Record<string, number>>;
   /** The first value that each proposer learned. It acts on that value, so a crash doesn't undo it. */
   readonly acted: Readonly<Record<NodeId, string>>;
+  /** Whether each proposer backed off after its latest rejection. */
+  readonly waited: Readonly<Record<NodeId, boolean>>;
 }
 
 /** Records a promise, or an acceptance if there's a value. */
@@ -186,13 +189,17 @@ const picture = (
 ) =>
   defineChecks<typeof logEvents>().defineMetric<Records>({
     id,
-    start: () => ({ rounds: [], support: {}, acted: {} }),
+    start: () => ({ rounds: [], support: {}, acted: {}, waited: {} }),
     on: {
       log: {
         promised: (records, { number }, { node }) => withReply(records, node, number, null),
         accepted: (records, { number, value }, { node }) => withReply(records, node, number, value),
         "promise-broken": (records, { number, value }, { node }) =>
           withReply(records, node, number, value),
+        "round-refused": (records, { waits }, { node }) => ({
+          ...records,
+          waited: { ...records.waited, [node]: waits },
+        }),
         "round-completed": (records, { value }, { node }) => ({
           ...records,
           acted: { [node]: value, ...records.acted },
@@ -259,7 +266,8 @@ export const pictures = [
     const all = records.rounds.map(({ ballot }) => ballot);
     const bidders = [...new Set([0, nodes.length - 1])].map((i) => {
       const { id, state } = proposerOf(nodes[i]!);
-      return { id, state, ballots: all.filter((ballot) => (ballot - 1) % nodes.length === i) };
+      const ballots = all.filter((ballot) => (ballot - 1) % nodes.length === i);
+      return { id, state, ballots, hasWaited: records.waited[id] === true };
     });
     return {
       type: "illustration",
@@ -288,6 +296,12 @@ export const pictures = [
     type: "illustration",
     name: "paxos/rules",
     title: "Three ways to ruin a batch",
+    facts: null,
+  })),
+  picture("dodge", () => ({
+    type: "illustration",
+    name: "paxos/dodge",
+    title: "Can p2 dodge fig?",
     facts: null,
   })),
   picture("wall", (records, world) => ({

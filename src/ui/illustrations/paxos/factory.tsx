@@ -6,6 +6,7 @@ import {
   Clickable,
   hueOf,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -163,16 +164,10 @@ function Picture(props: PictureProps<Factory>) {
     );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {hasBelt && (
         <>
-          <rect
-            y={floor}
-            width={width}
-            height={height - floor}
-            rx={12}
-            style={{ fill: SCENERY.sky }}
-          />
+          <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sky} />
           {isPlanning && (
             <At y={floor}>
               <Starts width={width} height={height - floor} />

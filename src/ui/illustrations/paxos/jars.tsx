@@ -6,6 +6,7 @@ import {
   Chip,
   Person,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -36,7 +37,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Facts>) {
       ];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {partners.map(({ id, text, value }, i) => (
         <At
           key={id}

@@ -8,6 +8,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -37,7 +38,7 @@ function Picture({ facts: { acceptors, rounds }, width, height }: PictureProps<R
   ] as const;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {loops.map(({ id, members, hue, text }, i) => {
         if (members.length === 0) return null;
         const [from, to] = [Math.min(...members.map(xOf)), Math.max(...members.map(xOf))];

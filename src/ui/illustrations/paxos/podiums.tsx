@@ -11,6 +11,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -34,7 +35,7 @@ function Picture({
   const home: Point = [width / 2, 0.74 * height];
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {acceptors.map((acceptor, i) => {
         const report = promises.find(({ from }) => from === acceptor.id);
         const { accepted } = report ?? acceptor;

@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -154,7 +155,7 @@ function Picture({ facts: { attempts, write }, width, height, time }: PicturePro
   const zone = 2 * (row + bar) + 3 * size + 16;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <rect x={left} y={top} width={finish - left} height={zone} style={{ fill: SCENERY.grass }} />
       <rect
         x={4}

@@ -4,6 +4,7 @@ import {
   Chip,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -38,7 +39,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [scale, size] = width > 500 ? [2.7, 19] : [1.7, 13];
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={width / 2} y={20} size={13} />
       {RULES.map(({ name, rule, label, jam, complaint }, i) => (
         <At key={name} x={(width * (i + 0.5)) / RULES.length}>

@@ -10,6 +10,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -39,7 +40,7 @@ function Picture({
   const needed = (acceptors.length >> 1) + 1;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {acceptors.map((id, i) => (
         <g key={id}>
           <rect

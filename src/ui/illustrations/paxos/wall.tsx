@@ -9,6 +9,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -30,14 +31,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Factory>) {
   const top = promised === 0 ? floor - 2 : yOf(Math.min(LEVELS, promised)) + 0.13 * height;
   return (
     <g>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.sand }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       <At x={wall} y={floor}>
         <Bricks width={60 * scale} height={floor - top} />
       </At>
