@@ -242,6 +242,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Run phase 2",
     "Run phase 2",
   ],
+  "paxos/dodge": ["5.8", "Give fig to A", "Give fig to C", "Give fig to E"],
   "peer-to-peer/flood": ["8.2", ["Hop limit", "3"]],
   "peer-to-peer/hashes": ["5.1", "Keep", "Discard", "Keep", "Discard", "Discard", "Keep"],
   "peer-to-peer/shortcuts": [
