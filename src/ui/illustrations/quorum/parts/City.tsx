@@ -76,7 +76,6 @@ export function Surroundings({ city, size }: CityProps) {
         )}
         {city === "Lima" && (
           <>
-            <circle cx={24} cy={-33} r={6} stroke="none" style={{ fill: SCENERY.sun }} />
             <path d="M-25 0 q3 -13 0 -25 h2 q4 12 2 25 Z" style={{ fill: SCENERY.wood }} />
             <path d="M-24 -25 q-8 -3 -12 4 q1 -11 12 -6 q-2 -8 -8 -7 q8 -4 9 6 q9 -6 12 4 q-6 -4 -13 -1 Z" />
           </>
