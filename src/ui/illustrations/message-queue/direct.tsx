@@ -6,6 +6,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -19,14 +20,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const [row, floor] = [0.3 * height, 0.56 * height];
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={10}
-        style={{ fill: SCENERY.night }}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery y={floor} width={width} height={height - floor} rx={10} fill={SCENERY.night} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <At x={0.18 * width} y={row} scale={scale}>
         <Website id="p1" isWide isRejected={false} />

@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -18,14 +19,14 @@ import {
 } from "../kit/index.ts";
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Door, Skyline } from "./parts/Backdrops.tsx";
+import { Door } from "./parts/Backdrops.tsx";
 import { arrivalsOf, FIELDS, isFair, type Arrival, type Field } from "./parts/codes.ts";
 
 /** The floors of the hall and of the street, and the sizes of things. */
 const WIDE = { hall: 190, street: 368, font: 18, person: 104, zoom: 1, button: 48 };
 const NARROW = { hall: 132, street: 262, font: 13, person: 66, zoom: 0.66, button: 42 };
 
-const SEATS = [0.22, 0.58, 0.85];
+const SEATS = [0.215, 0.58, 0.85];
 /** Each person's look, and their place and remark if the door turns them away. */
 const PEOPLE = {
   Ann: { look: 0, outside: 0, says: "" },
@@ -96,12 +97,9 @@ function Picture({ width, height }: PictureProps<null>) {
   const pitch = width / FIELDS.length;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <rect width={width} height={hall} rx={10} style={{ fill: SCENERY.velvet }} />
-      <rect y={hall} width={width} height={street - hall} style={{ fill: SCENERY.night }} />
-      <At x={0.4 * width} y={street - 20} scale={width / 440} opacity={0.3}>
-        <Skyline />
-      </At>
+      <Scenery y={hall} width={width} height={street - hall} fill={SCENERY.night} />
       {[hall, street].map((y) => (
         <rect key={y} y={y - 20} width={width} height={20} style={{ fill: SCENERY.stone }} />
       ))}
@@ -130,7 +128,7 @@ function Picture({ width, height }: PictureProps<null>) {
         const { name, seat, isInside } = arrival;
         const side = isShared && seat === 0 ? (name === "Ann" ? 1 : -1) : 0;
         const x = isInside
-          ? SEATS[seat]! * width + side * (isWide ? 46 : 35)
+          ? SEATS[seat]! * width + side * (isWide ? 52 : 38)
           : PEOPLE[name].outside * width;
         const mood = !isInside ? "sad" : side > 0 ? "worried" : "happy";
         return (

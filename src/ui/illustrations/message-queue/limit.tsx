@@ -11,6 +11,7 @@ import {
   Head,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -85,14 +86,8 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
   const hue = isEarly ? "gray" : isMet ? "good" : "warning";
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={street}
-        width={width}
-        height={height - street}
-        rx={10}
-        style={{ fill: SCENERY.night }}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery y={street} width={width} height={height - street} rx={10} fill={SCENERY.night} />
       <At x={left / 2} y={belt} scale={zoom}>
         <Robot face="up" />
       </At>

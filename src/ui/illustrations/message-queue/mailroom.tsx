@@ -9,6 +9,7 @@ import {
   Head,
   Link,
   SCENERY,
+  Scenery,
   Text,
   tint,
   Token,
@@ -244,7 +245,7 @@ function Picture(props: PictureProps<Mailroom>) {
   );
   return (
     <>
-      <rect width={width} height={floor + 8} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={floor + 8} rx={10} fill={SCENERY.wall} />
       <At y={floor + 3}>
         <Theater facts={facts} width={width} height={height - floor - 3} isUnseen={isDeciding} />
       </At>

@@ -13,6 +13,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -41,7 +42,7 @@ function Street({ outcomes, width, height, size }: StreetProps) {
   const room = (width - door) / 6;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.night} />
       <rect
         x={width / 2}
         width={width / 2}
@@ -96,7 +97,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const move = (index: number) => setWorkers(workers.with(index, 1 - workers[index]!));
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <rect
         x={showtime}
         y={top}

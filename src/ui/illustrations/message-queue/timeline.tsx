@@ -13,6 +13,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -186,7 +187,7 @@ function Picture({
   const size = isWide ? 17 : 13;
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <rect
         x={2}
         y={2}

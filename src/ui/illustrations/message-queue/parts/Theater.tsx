@@ -9,6 +9,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   useEnvironment,
@@ -229,7 +230,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   );
   return (
     <>
-      <rect width={width / 2} height={height} rx={8} style={{ fill: SCENERY.night }} />
+      <Scenery width={width / 2} height={height} rx={8} fill={SCENERY.night} />
       <rect
         x={width / 2}
         width={width / 2}

@@ -6,7 +6,7 @@ test.each<[Field[], string[]]>([
   [["Time"], []],
   [["Buyer"], ["Friend", "Dad"]],
   [["Order"], ["Friend", "Ben"]],
-  [["Worker"], ["Dad", "Ben"]],
+  [["Buyer", "Order", "Time"], []],
 ])("a code made of %j leaves %j outside", (fields, outside) => {
   const refused = arrivalsOf(fields).filter(({ isInside }) => !isInside);
   expect(refused.map(({ name }) => name)).toEqual(outside);
