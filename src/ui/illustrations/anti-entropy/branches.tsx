@@ -11,6 +11,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -79,7 +80,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
   const floor = first[1] + low + 22;
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
       <path
         d={`M0 ${floor} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: SCENERY.sand }}

@@ -8,6 +8,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -46,9 +47,9 @@ function Picture({
   const half = gap / 2 + (isWide ? 0 : 20);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect y={ground} width={width} height={36} style={{ fill: SCENERY.grass }} />
-      <rect width={street} height={height} style={{ fill: SCENERY.wall }} />
+      <Scenery width={street} height={height} fill={SCENERY.wall} />
       {!hasCopied && (
         <Link
           a="n1"

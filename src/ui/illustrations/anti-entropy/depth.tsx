@@ -6,6 +6,7 @@ import {
   color,
   ExampleTag,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -56,7 +57,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const scale = (width / 225) * (0.6 + 0.02 * levels);
   return (
     <>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.sky} />
       <ExampleTag x={width - 8} y={18} anchor="end" size={13} />
       <At x={0.32 * width} y={0.84 * height - 102 * scale} scale={scale}>
         <Tree levels={levels} />

@@ -10,6 +10,7 @@ import {
   hueOf,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -74,7 +75,7 @@ function Picture({ facts: { rows, levels }, width, height }: PictureProps<Forest
   const [leaves, parent, table] = [0.64 * height, 0.21 * height, 0.9 * height];
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
       {[0, 1].map((side) => {
         const x = (width * (side + 0.5)) / 2;
         return (

@@ -8,6 +8,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type Hue,
@@ -74,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const stops = Array.from({ length: to - from - 1 }, (_, i) => from + 1 + i);
   return (
     <>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
       <ExampleTag x={width / 2} y={18} size={13} />
       <Chip x={width / 2} y={0.18 * height} size={font} {...reportOn(search)} />
       {!isOver && (

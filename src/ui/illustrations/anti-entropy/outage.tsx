@@ -9,6 +9,7 @@ import {
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -72,14 +73,8 @@ function Picture({ facts: { names }, width, height }: PictureProps<Outage>) {
 
   return (
     <>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
-      <rect
-        y={top - 8}
-        width={width}
-        height={height - top + 8}
-        rx={14}
-        style={{ fill: SCENERY.wood }}
-      />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.sky} />
+      <Scenery y={top - 8} width={width} height={height - top + 8} rx={14} fill={SCENERY.wood} />
       <g aria-live="polite">
         <Chip
           x={width / 2}

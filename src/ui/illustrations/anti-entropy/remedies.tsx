@@ -9,6 +9,7 @@ import {
   Machine,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -93,7 +94,7 @@ function Picture(props: PictureProps<Remedy>) {
   const { width, height } = props;
   return (
     <>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
       <ExampleTag x={width / 2} y={26} size={13} isStacked={width < 500} />
       {["n1", "n2"].map((id, side) => (
         <Machine

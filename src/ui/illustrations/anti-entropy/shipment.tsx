@@ -11,6 +11,7 @@ import {
   Head,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -219,7 +220,7 @@ function Picture(props: PictureProps<Shipment>) {
   const isToy = useEnvironment().dialFor("set table") !== null;
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
       <path
         d={`M0 ${0.86 * height} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: SCENERY.stone }}

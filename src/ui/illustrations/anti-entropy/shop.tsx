@@ -8,6 +8,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   Token,
@@ -17,6 +18,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { BitFlip } from "./parts/BitFlip.tsx";
+import { Hills, Storefront } from "./parts/Decor.tsx";
 import { Grace } from "./parts/Grace.tsx";
 import { choicesFor, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
@@ -91,12 +93,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     });
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.sky} />
       <path
         d={`M0 ${floor} V14 q0 -14 14 -14 H${width - 14} q14 0 14 14 V${floor} Z`}
         style={{ fill: SCENERY.wall }}
       />
-      <rect y={floor - 12} width={width} height={12} style={{ fill: SCENERY.wood }} />
+      {!facts.isTimed && deciding === null && <Hills width={width} ground={ground} scale={scale} />}
+      <Storefront width={width} floor={floor} scale={scale} hasShelf={!reason} />
       <path
         d={`M0 ${ground} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: facts.isTimed ? SCENERY.grass : SCENERY.stone }}

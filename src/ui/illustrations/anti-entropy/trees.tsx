@@ -11,6 +11,7 @@ import {
   Machine,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -57,7 +58,11 @@ function forkAt(props: Props, level: number, index: number): Fork {
 function Rows(props: Props & { readonly top: number }) {
   const { facts, width, top } = props;
   const isWide = width > 500;
-  return facts.rows.map(({ name, cities }, i) => {
+  const placeOf = (i: number) => ({
+    x: (width * ((i >> 1) + 0.5)) / 8 + (isWide ? 41 * ((i % 2) - 0.5) : 0),
+    y: top + (isWide ? 0 : 22 * (i % 2)),
+  });
+  const cards = facts.rows.map(({ name, cities }, i) => {
     const leaf = i >> 1;
     const isSent = facts.sent.includes(leaf);
     const isOpen = facts.view === "one" || facts.view === "both" || isSent;
@@ -68,12 +73,7 @@ function Rows(props: Props & { readonly top: number }) {
     const hasCity = isOpen && (isSent || leaf === FAYS_LEAF || verdict === "bad");
     const isFixed = isSent && facts.fixed.includes(i);
     return (
-      <At
-        key={name}
-        x={(width * (leaf + 0.5)) / 8 + (isWide ? 41 * ((i % 2) - 0.5) : 0)}
-        y={top + (isWide ? 0 : 22 * (i % 2))}
-        opacity={isRuledOut ? 0.55 : 1}
-      >
+      <At key={name} {...placeOf(i)} opacity={isRuledOut ? 0.55 : 1}>
         <Customer
           name={name}
           index={i}
@@ -85,6 +85,23 @@ function Rows(props: Props & { readonly top: number }) {
       </At>
     );
   });
+  return (
+    <>
+      {cards}
+      {/* These come last, so that no card covers its neighbor's outline. */}
+      {facts.rows.map(({ name }, i) => (
+        <At key={name} {...placeOf(i)}>
+          <Clickable
+            subject={{ type: "request", request: `c1 write ${name[0]!.toLowerCase()} Oslo` }}
+            x={-23}
+            y={-3}
+            width={46}
+            height={isWide ? 76 : 27}
+          />
+        </At>
+      ))}
+    </>
+  );
 }
 
 /** Rewords a message so that it says whose hashes it has, or whose update was lost. */
@@ -123,7 +140,7 @@ function Picture(props: Props) {
   const [edge, wire] = isWide ? [96, 46] : [73, 42];
   return (
     <g>
-      <rect width={width} height={height} rx={14} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={14} fill={SCENERY.sky} />
       <path
         d={`M0 ${last + 26} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: SCENERY.wood }}
