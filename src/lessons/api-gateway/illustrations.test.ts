@@ -55,3 +55,9 @@ test("a request counts as forwarded only once it has reached the gateway", () =>
   expect(before).not.toHaveProperty("facts.visits.alice.forwardedAt");
   expect(after).toHaveProperty("facts.visits.alice.forwardedAt", 1_600_000);
 });
+
+test("the opening card's theater has no guard, so its puzzle can't be solved early", () => {
+  const run = play(scenario, "1-routes.txt", 0.95);
+  expect(figureOf(run, "unguarded")).toHaveProperty("facts.hasGuard", false);
+  expect(figureOf(run, "doors")).toHaveProperty("facts.hasGuard", true);
+});

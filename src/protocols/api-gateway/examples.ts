@@ -1,7 +1,22 @@
 /** Pictures of examples, which take no facts from the run. */
-import { fixedPicture } from "#sdk";
+import { figureMetric, fixedPicture, type Illustration } from "#sdk";
+
+export interface Doors {
+  /** The opening card shows the problem without the puzzle's guard and buttons. */
+  readonly hasGuard: boolean;
+}
+
+const doors = (id: string, facts: Doors) =>
+  figureMetric(id, (): Illustration<Doors> => ({
+    type: "illustration",
+    name: "api-gateway/doors",
+    title: "A theater with no gateway",
+    facts,
+  }));
 
 export const examples = [
+  doors("unguarded", { hasGuard: false }),
+  doors("doors", { hasGuard: true }),
   fixedPicture("tls", { name: "api-gateway/tls", title: "Can Eve steal a real key?" }),
   fixedPicture("permission", { name: "api-gateway/permission", title: "“Cancel Alice’s ticket”" }),
   fixedPicture("spend", { name: "api-gateway/spend", title: "One minute with a new bucket" }),
