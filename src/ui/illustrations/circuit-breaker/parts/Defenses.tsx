@@ -22,14 +22,14 @@ export function Defenses({ width, height }: { readonly width: number; readonly h
         width={step - 6}
         height={height - 20}
       >
-        <At y={-0.1 * height}>
+        <At y={-0.14 * height}>
           {emblem ? (
             <Emblem name={emblem} size={0.48 * height} />
           ) : (
             <Envelope hue={hueFor(true)} size={0.48 * height} />
           )}
         </At>
-        <Text y={0.28 * height} text={label} size={width > 500 ? 18 : 13} />
+        <Text y={0.25 * height} text={label} max={step - 16} size={width > 500 ? 18 : 13} />
       </Clickable>
     </At>
   ));
