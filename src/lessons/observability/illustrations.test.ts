@@ -2,17 +2,15 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Shop } from "../../protocols/observability/evidence.ts";
+import type { Bedroom, CaseBoard, Darkroom } from "../../protocols/observability/rooms.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-slow", 15.1, "budget", "rate", 25],
-  ["2-slow", 15.1, "sli", "failed", 0],
-  ["5-errors", 15.1, "sli", "failed", 7],
   ["6-page-4", 15.1, "bad-trace", "timelines.0.isReplacement", false],
   ["6-page-4", 19.1, "bad-trace", "timelines.0.isReplacement", true],
   ["2-slow", 15.1, "self-time", "timelines.0.tracks.2.selfMs", 852],
-  ["2-slow", 15.1, "order-times", "mean", 827],
   ["5-errors", 15.1, "errors", "counts", [7, 0, 0, 7, 7]],
   ["8-case", 15.1, "calls", "counts.2", 43],
   ["6-no-context", 2.02, "pieces", "incoming.length", 5],
@@ -24,6 +22,47 @@ test.each([
     `facts.evidence.${path}`,
     value,
   );
+});
+
+const factsOf = <Facts>(run: string, time: number, id: string) =>
+  (figureOf(play(scenario, `${run}.txt`, time), id) as Illustration<Facts>).facts;
+
+test.each([
+  ["2-slow", 15.1, "sli", "failed", 0],
+  ["5-errors", 15.1, "sli", "failed", 7],
+  ["2-slow", 15.1, "order-times", "durations.mean", 827],
+  ["2-slow", 26.1, "sli", "rolledBack", "db"],
+])("%s at %d s: the bedroom's screen “%s” has the right %s", (run, time, id, path, value) => {
+  expect(factsOf(run, time, id)).toHaveProperty(path, value);
+});
+
+test.each([
+  [4.1, 1],
+  [15.1, 0.75],
+  [26.1, 1],
+])("at %d s, the metric's line ends at %d", (time, good) => {
+  expect(factsOf<Bedroom>("2-slow", time, "sli").history.at(-1)?.good).toBe(good);
+});
+
+test("every failed order on the case board leads to Bank's log line", () => {
+  const { orders } = factsOf<CaseBoard>("5-errors", 15.1, "open-case");
+  const failed = orders.filter(({ outcome }) => outcome === "failed");
+  expect(failed).toHaveLength(7);
+  for (const { tracks, lines } of failed) {
+    expect(tracks.filter((one) => one.failed).map(({ service }) => service)).toEqual([
+      "web",
+      "pay",
+      "bank",
+    ]);
+    expect(lines.filter(({ isCause }) => isCause)).toMatchObject([{ service: "bank" }]);
+  }
+});
+
+test("with independent sampling, each service keeps a few spans, and each photo has one strip", () => {
+  const { services, traces } = factsOf<Darkroom>("7-five-coins", 190.1, "photos");
+  expect(services.map(({ kept }) => kept)).toEqual([4, 4, 3, 6, 6]);
+  expect(services[0]!.made).toBe(401);
+  expect(traces.slice(-5).map(({ spans }) => spans.length)).toEqual([1, 1, 1, 1, 1]);
 });
 
 test.each([

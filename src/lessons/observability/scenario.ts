@@ -27,6 +27,7 @@ import {
   verdict,
 } from "../../protocols/observability/metrics.ts";
 import { oneTrace, wholeTraces } from "../../protocols/observability/invariants.ts";
+import { rooms } from "../../protocols/observability/rooms.ts";
 import { shopService } from "../../protocols/observability/service.ts";
 import {
   CALLS,
@@ -74,6 +75,7 @@ function shopWith(fault: Fault | null) {
     blame(fault),
     currentTrace,
     ...pictures,
+    ...rooms,
   ];
   return { nodes, metrics, dashboard: dashboard.map(({ id }) => id) };
 }

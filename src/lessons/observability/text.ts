@@ -78,7 +78,7 @@ export const childNames = {
   "the trace of a bad order": "notes about a late pizza",
   "A good order": "A quick pizza",
   "A failed order": "A ruined pizza",
-  "The last 10 seconds": "The boss’s scorecard",
+  "On call at 3 a.m.": "The boss’s scorecard",
   "How long does each call travel?": "How long is each path?",
   "rolled back": "old recipe",
 };

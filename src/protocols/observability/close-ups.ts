@@ -22,10 +22,10 @@ function unfinishedIn(world: World): ReadonlySet<number> {
   return new Set([...held, ...spansInFlight(world)].map(({ trace }) => trace));
 }
 
-/** Returns the five latest traces. One that is still arriving is left out, because it would look broken. */
-export function finishedTraces({ traces }: Collector, world: World): readonly Trace[] {
+/** Returns the latest traces. One that is still arriving is left out, because it would look broken. */
+export function finishedTraces({ traces }: Collector, world: World, count = 5): readonly Trace[] {
   const unfinished = unfinishedIn(world);
-  return traces.filter(([first]) => !unfinished.has(first!.trace)).slice(-5);
+  return traces.filter(([first]) => !unfinished.has(first!.trace)).slice(-count);
 }
 
 /** Shows which services have a span in each of the latest traces. */

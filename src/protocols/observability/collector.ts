@@ -9,7 +9,7 @@ import { SLO, type Counters, type LogLine, type Report, type Span } from "./tele
 
 /** The windows in local µs, and the burn rate that both must exceed. */
 export const ALERT = { long: 30 * SECOND, short: 10 * SECOND, rate: 10 };
-const KEPT = { traces: 60, lines: 6 };
+const KEPT = { traces: 60, lines: 60 };
 
 export type Trace = readonly Span[];
 
@@ -38,6 +38,9 @@ export function total(
     0,
   );
 }
+
+/** Returns the log lines that fit on a screen. */
+export const latestLines = ({ lines }: Collector): Collector["lines"] => lines.slice(-6);
 
 /** Returns the fraction of bad orders divided by the fraction that the SLO allows, or null if there were no orders. */
 export function burnRate(ops: Collector, window = ALERT.short): number | null {

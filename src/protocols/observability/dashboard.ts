@@ -10,7 +10,7 @@ import {
   type Waterfall,
   type World,
 } from "#sdk";
-import { total, type Collector, type Trace } from "./collector.ts";
+import { latestLines, total, type Collector, type Trace } from "./collector.ts";
 import { FRONT, SERVICES } from "./shop.ts";
 import { isBad, formatId, traceInk, type Span } from "./telemetry.ts";
 
@@ -108,13 +108,13 @@ const metrics = figureMetric("metrics", (world) => {
   };
 });
 
-const logs = panel("logs", ({ lines }) => ({
+const logs = panel("logs", (ops) => ({
   type: "log",
   title: "Latest log lines",
-  lines: lines
+  lines: latestLines(ops)
     .toSorted((a, b) => a.at - b.at)
     .map((it) => ({ ...it, tag: formatId(it.trace), epoch: valueColor(traceInk(it.trace)) })),
-  ...(lines.length === 0 && { below: "None so far." }),
+  ...(ops.lines.length === 0 && { below: "None so far." }),
 }));
 
 export const panels = [metrics, waterfall("bad"), logs, waterfall("good")];

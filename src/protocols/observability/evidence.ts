@@ -10,10 +10,10 @@ import {
   type World,
 } from "#sdk";
 import { finishedTraces, spansInFlight } from "./close-ups.ts";
-import { burnRate, total, type Collector, type Trace } from "./collector.ts";
+import { burnRate, latestLines, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
 import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
-import { formatId, isBad, rateIn, SLO, traceInk } from "./telemetry.ts";
+import { formatId, isBad, rateIn, traceInk } from "./telemetry.ts";
 import { logTexts } from "./text.ts";
 
 /** An interval, in milliseconds since the trace's start. */
@@ -45,7 +45,7 @@ export type Outcome = "good" | "slow" | "failed";
 export type Tally = Readonly<Record<"orders" | "bad" | "failed", number>>;
 
 /** A trace's ID, and the value that decides its color. */
-interface Tag {
+export interface Tag {
   readonly id: string;
   readonly ink: string;
 }
@@ -54,14 +54,8 @@ export type Evidence = Readonly<
   | { type: "none"; reason: string }
   | { type: "notes"; tracks: readonly Track[]; hasTags: boolean; tag: Tag | null }
   | { type: "timelines"; timelines: readonly Timeline[]; showsSelfTime: boolean }
-  | (Tally & { type: "budget"; rate: number | null; showsRate: boolean })
+  | (Tally & { type: "budget"; rate: number; showsRate: boolean })
   | (Tally & { type: "sampled"; kept: number })
-  | {
-      type: "times";
-      orders: readonly { ms: number; outcome: Outcome }[];
-      mean: number;
-      limit: number;
-    }
   | { type: "counts"; counter: "calls" | "errors"; counts: readonly number[] }
   | { type: "logs"; lines: readonly (Tag & { service: NodeId; text: string; isCause: boolean })[] }
   | {
@@ -100,8 +94,7 @@ export interface Shop {
 /** The lengths of the two spans that Web waits for, in milliseconds. */
 export type Calls = Readonly<Record<"cart" | "pay", number>>;
 
-const MAX_ORDERS = 24;
-const toMs = (time: Micros) => Math.round(time / MILLISECOND);
+export const toMs = (time: Micros) => Math.round(time / MILLISECOND);
 const lengthOf = (intervals: readonly Interval[]) =>
   intervals.reduce((sum, [from, to]) => sum + to - from, 0);
 
@@ -134,7 +127,7 @@ export function tracksOf(trace: Trace): Track[] {
   });
 }
 
-const services = SERVICES.map((id) => ({ id, emblem: EMBLEMS[id]!, calls: CALLS[id]! }));
+export const services = SERVICES.map((id) => ({ id, emblem: EMBLEMS[id]!, calls: CALLS[id]! }));
 
 const caseIn = (world: World) => ({
   services,
@@ -186,18 +179,18 @@ function pinnedTraceOf({ traces }: Collector): Evidence {
   };
 }
 
-const tallyOf = (ops: Collector): Tally => ({
+export const tallyOf = (ops: Collector): Tally => ({
   orders: total(ops, FRONT, "calls"),
   bad: total(ops, FRONT, "bad"),
   failed: total(ops, FRONT, "errors"),
 });
 
 const budgetOf =
-  (topic: "sli" | "slo" | "burn") =>
+  (topic: "slo" | "burn") =>
   (ops: Collector): Evidence => ({
     type: "budget",
     ...tallyOf(ops),
-    rate: topic === "sli" ? null : (burnRate(ops) ?? 0),
+    rate: burnRate(ops) ?? 0,
     showsRate: topic === "burn",
   });
 
@@ -209,34 +202,17 @@ const countsOf =
     counts: SERVICES.map((id) => total(ops, id, counter)),
   });
 
-/** Returns how long each recent order took. It needs every order's trace. */
-function timesOf(ops: Collector): Evidence {
-  const calls = total(ops, FRONT, "calls");
-  const spans = calls === 0 ? [] : ops.traces.flat().filter(({ service }) => service === FRONT);
-  return {
-    type: "times",
-    orders: spans.slice(-Math.min(calls, MAX_ORDERS)).map((span) => ({
-      ms: toMs(span.duration),
-      outcome: span.failed ? "failed" : isBad(span) ? "slow" : "good",
-    })),
-    mean: toMs(total(ops, FRONT, "time") / (calls || 1)),
-    limit: toMs(SLO.within),
-  };
-}
+export const tagOf = (trace: number): Tag => ({ id: formatId(trace), ink: traceInk(trace) });
 
-const tagOf = (trace: number) => ({ id: formatId(trace), ink: traceInk(trace) });
-
-const piecesOf = (ops: Collector, world: World, limit = Infinity): Evidence => ({
+const piecesOf = (ops: Collector, world: World): Evidence => ({
   type: "pieces",
   incoming: spansInFlight(world)
     .slice(0, SERVICES.length)
     .map(({ trace, service }) => ({ ...tagOf(trace), service })),
-  traces: finishedTraces(ops, world)
-    .slice(-limit)
-    .map((trace) => ({
-      ...tagOf(trace[0]!.trace),
-      tracks: tracksOf(trace),
-    })),
+  traces: finishedTraces(ops, world).map((trace) => ({
+    ...tagOf(trace[0]!.trace),
+    tracks: tracksOf(trace),
+  })),
 });
 
 /** Returns the latest reports. The first scene comes before trace IDs, and only a note about a span shows one. */
@@ -310,7 +286,6 @@ export const pictures = [
   shopWith("reports", "Follow the order", notesOf("reports")),
   shopWith("notes", "Follow the order", notesOf("tags")),
   shopWith("spans", "Follow the order", notesOf("spans")),
-  shopWith("sli", "The last 10 seconds", budgetOf("sli")),
   shopWith("slo", "How long will the budget last?", budgetOf("slo")),
   shopWith("budget", "How long will the budget last?", budgetOf("burn")),
   shopWith("sampled", "Which orders leave a trace?", (ops) => ({
@@ -318,16 +293,15 @@ export const pictures = [
     ...tallyOf(ops),
     kept: ops.traces.filter((trace) => trace.some(isBad)).length,
   })),
-  shopWith("order-times", "Orders, from fastest to slowest", timesOf),
   shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
   shopWith("bad-trace", "Who did it?", pinnedTraceOf),
   shopWith("both", "A good order and a bad one", timelinesOf(["good", "bad"])),
   shopWith("self-time", "Working or waiting?", timelinesOf(["bad"], true)),
   shopWith("errors", "Errors in the last 10 seconds", countsOf("errors")),
   shopWith("calls", "Calls in the last 10 seconds", countsOf("calls")),
-  shopWith("log-lines", "Where do the logs lead?", ({ lines }) => ({
+  shopWith("log-lines", "Where do the logs lead?", (ops) => ({
     type: "logs",
-    lines: lines
+    lines: latestLines(ops)
       .toSorted((a, b) => a.at - b.at)
       .map(({ trace, node, text }) => ({
         ...tagOf(trace),
@@ -337,12 +311,6 @@ export const pictures = [
       })),
   })),
   shopWith("pieces", "Spans in the latest traces", piecesOf),
-  shopWith(
-    "kept-pieces",
-    "Spans in the latest traces",
-    (ops, world) => piecesOf(ops, world, 3),
-    withRate,
-  ),
   shopWith("last-case", "Who did it?", pinnedTraceOf, withRate),
   shopWith("roads", "How long does each call travel?", timelinesOf(["bad"], true), withRoads),
 ];

@@ -10,6 +10,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -110,7 +111,7 @@ function Picture({ width, height }: PictureProps<null>) {
     setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
       <ExampleTag x={width - 10} y={top / 2} anchor="end" size={13} />
       <Chip
         x={10}

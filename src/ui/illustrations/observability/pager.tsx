@@ -9,6 +9,7 @@ import {
   Explained,
   Head,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -87,12 +88,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const score = { y: height - 1.4 * size, size };
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={12}
-        style={{ fill: isWon ? SCENERY.dawn : SCENERY.night }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={isWon ? SCENERY.dawn : SCENERY.night} />
       <ExampleTag x={width - 10} y={20} anchor="end" size={13} />
       <Text x={14} y={1.5 * size} anchor="start" text={verdict} size={1.3 * size} />
       <Emblem

@@ -9,6 +9,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -68,7 +69,7 @@ function Picture({ facts: { cart, pay }, width, height }: PictureProps<Calls>) {
   const [end, goal] = [left + wait * scale, left + GOAL * scale];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <path
         d={`M${goal} ${0.4 * height} V${0.9 * height}`}

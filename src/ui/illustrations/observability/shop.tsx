@@ -10,6 +10,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -19,7 +20,7 @@ import {
 import { Floor } from "./parts/Floor.tsx";
 import { Hat } from "./parts/Hat.tsx";
 import { Incoming } from "./parts/Incoming.tsx";
-import { Budget, Counts, Logs, Times } from "./parts/Metrics.tsx";
+import { Budget, Counts, Logs } from "./parts/Metrics.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Roads } from "./parts/Roads.tsx";
 import { Sampled } from "./parts/Sampled.tsx";
@@ -33,7 +34,7 @@ const SAMPLER = 26;
 
 /** Draws the cork board with the evidence. */
 function Board({
-  facts: { evidence, services, rate, buggy, rolledBack, hasTraffic },
+  facts: { evidence, services, rate, buggy, rolledBack },
   messages,
   width,
   height,
@@ -82,11 +83,10 @@ function Board({
           (evidence.traces.length === 0 && evidence.incoming.length > 0 ? (
             <Incoming {...sheet} evidence={evidence} messages={messages} />
           ) : (
-            <Pieces {...sheet} hasIds={!hasTraffic} evidence={evidence} />
+            <Pieces {...sheet} evidence={evidence} />
           ))}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
         {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
-        {evidence.type === "times" && <Times {...sheet} evidence={evidence} />}
         {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
         {evidence.type === "logs" && !isPlanning && <Logs {...sheet} evidence={evidence} />}
       </At>
@@ -119,8 +119,6 @@ function Siren({ isOn }: { readonly isOn: boolean }) {
 }
 
 interface OfficeProps {
-  /** Whether the board has an incomplete trace. */
-  readonly hasScraps: boolean;
   readonly hasBadOrders: boolean;
   /** The top of the office. */
   readonly floor: number;
@@ -130,12 +128,12 @@ interface OfficeProps {
 }
 
 /** Draws the collector and its alarm light. */
-function Office({ floor, isWide, isAlerting, hasScraps, hasBadOrders, isLab }: OfficeProps) {
+function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps) {
   const { nodeOf, you } = useEnvironment();
   const isDown = nodeOf("ops")?.status === "crashed";
   // The lack of an alert doesn't mean that all is well.
   const calm = isLab || hasBadOrders ? "neutral" : "happy";
-  const mood = isDown ? "asleep" : isAlerting || hasScraps ? "worried" : calm;
+  const mood = isDown ? "asleep" : isAlerting ? "worried" : calm;
   const name = you === "ops" ? "You" : "ops";
   const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 122, y: floor - 8 };
   const area = isWide
@@ -192,22 +190,15 @@ function Picture(props: PictureProps<Shop>) {
   const { evidence } = facts;
   // A chart needs the whole stage, and so does the first trace. Neither accuses a service.
   const isChart =
-    evidence.type === "times" ||
     evidence.type === "sampled" ||
     (evidence.type === "timelines" && !facts.isLab && evidence.timelines[0]?.kind === "good") ||
-    (evidence.type === "budget" && evidence.rate !== null);
+    evidence.type === "budget";
   const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 160, 0];
   const isAlerting = nodeOf("ops")?.stateName === "alerting";
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect
-        y={floor}
-        width={width}
-        height={height - floor}
-        rx={12}
-        style={{ fill: SCENERY.night }}
-      />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.night} />
       <At x={office} y={floor + 4}>
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
       </At>
@@ -220,10 +211,6 @@ function Picture(props: PictureProps<Shop>) {
             evidence.type === "counts"
               ? evidence.counter === "errors" && evidence.counts.some(Boolean)
               : "bad" in evidence && evidence.bad > 0
-          }
-          hasScraps={
-            evidence.type === "pieces" &&
-            evidence.traces.some(({ tracks }) => tracks.length < facts.services.length)
           }
           isLab={facts.isLab}
         />
@@ -261,8 +248,6 @@ function summarize(evidence: Evidence, services: Shop["services"]): string {
       return `${evidence.bad} of ${evidence.orders} orders were bad.`;
     case "sampled":
       return `${evidence.bad} of ${evidence.orders} orders were bad, and ${evidence.kept} of those left a trace.`;
-    case "times":
-      return `The average order took ${evidence.mean} ms.`;
     case "counts":
       return `${services.map(({ id }, i) => `${id}: ${evidence.counts[i]} ${evidence.counter}`).join(", ")}.`;
     case "logs":

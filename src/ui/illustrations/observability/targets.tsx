@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -48,7 +49,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [balloonX, personX] = [width - 4.2 * size, width - (width > 500 ? 10.5 : 8.2) * size];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <At y={0.22 * height}>
         <Chip

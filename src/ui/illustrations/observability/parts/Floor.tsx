@@ -143,13 +143,11 @@ function Desk(props: DeskProps) {
       />
       <Text y={11} text={id} size={isWide ? 15 : 13} />
       {tag && (
-        <Explained
-          as={tag.value === "not kept" ? "Not kept: this service won’t report its span" : TRACE_ID}
-        >
+        <Explained as={TRACE_ID}>
           <Chip
             y={33}
             text={tag.text ?? ""}
-            hue={tag.value === "not kept" ? "gray" : hueOf(tag.value)}
+            hue={hueOf(tag.value)}
             look={tag.pending ? "open" : "solid"}
             size={13}
           />
@@ -195,10 +193,7 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
 
-  const hasTags =
-    evidence.type === "notes"
-      ? evidence.hasTags
-      : evidence.type === "pieces" && evidence.traces.length === 0;
+  const hasTags = evidence.type === "notes" && evidence.hasTags;
   const isFixed = facts.buggy !== null && facts.rolledBack === facts.buggy;
   const hasIncident = !isLab && !isFixed && nodeOf("ops")?.stateName === "alerting";
   // A scene fast-forwards through its traffic, so a reaction to each order would flicker.

@@ -1,11 +1,11 @@
 /** The evidence from metrics and logs. */
+import type { Tally } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
   Chip,
   color,
   Emblem,
   Explained,
-  Head,
   hueOf,
   Mark,
   Text,
@@ -97,119 +97,52 @@ function Calendar({
   );
 }
 
+/** Draws the recent orders in a row that is centered on the origin. */
+export function Parcels({ tally, width }: { readonly tally: Tally; readonly width: number }) {
+  const { isForChild } = useEnvironment();
+  const count = Math.min(tally.orders, MAX_PARCELS);
+  const step = Math.min(width > 450 ? 48 : 32, (width - 24) / (count || 1));
+  return Array.from({ length: count }, (_, i) => {
+    const outcome = outcomeAt(((i + 0.5) * tally.orders) / count, tally);
+    return (
+      <At key={i} x={step * (i - (count - 1) / 2)}>
+        <Explained as={OUTCOMES[outcome].legend}>
+          <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
+          <OutcomeMark
+            outcome={outcome}
+            y={0.5 * step}
+            size={Math.max(12, 24 * Math.min(1, step / 36))}
+          />
+        </Explained>
+      </At>
+    );
+  });
+}
+
 /** Draws the recent orders, and what their rate would do to the error budget. */
 export function Budget({ evidence, width, height }: SheetProps<"budget">) {
   const { orders, bad, rate, showsRate } = evidence;
-  const { isForChild } = useEnvironment();
-  const size = width > 450 ? 20 : 13;
-  const count = Math.min(orders, MAX_PARCELS);
-  const hasTwoRows = rate === null && count > 10 && height > 140;
-  const columns = hasTwoRows ? Math.ceil(count / 2) : count;
-  const step = Math.min(width > 450 ? 56 : 36, (width - 24) / (columns || 1));
-  const outcomes = Array.from({ length: count }, (_, i) =>
-    outcomeAt(((i + 0.5) * orders) / count, evidence),
-  );
   const percent = Math.round((100 * bad) / (orders || 1));
-  const top = rate === null ? height : 0.34 * height;
+  const top = 0.34 * height;
   return (
     <>
       <Paper width={width} height={height} />
       <Text
         x={width / 2}
-        y={(rate === null ? 0.15 : 0.22) * top}
-        size={size}
+        y={0.22 * top}
+        size={width > 450 ? 20 : 13}
         text={
-          isForChild
-            ? `Late pizzas: ${bad}`
-            : rate === null
-              ? `SLI: ${orders - bad} of ${orders} orders are good = ${100 - percent}%`
-              : showsRate
-                ? `${percent}% bad ÷ 1% allowed = burn rate ${rate}×`
-                : `Right now, ${percent}% are bad`
+          showsRate
+            ? `${percent}% bad ÷ 1% allowed = burn rate ${rate}×`
+            : `Right now, ${percent}% are bad`
         }
       />
-      {outcomes.map((outcome, i) => (
-        <At
-          key={i}
-          x={width / 2 + step * ((i % columns) - (columns - 1) / 2)}
-          y={(hasTwoRows ? (i < columns ? 0.39 : 0.75) : 0.53) * top}
-        >
-          <Explained as={OUTCOMES[outcome].legend}>
-            <Emblem name={isForChild ? "pizza" : "package"} size={0.9 * step} />
-            <OutcomeMark
-              outcome={outcome}
-              y={0.5 * step}
-              size={Math.max(12, 24 * Math.min(1, step / 36))}
-            />
-          </Explained>
-        </At>
-      ))}
-      {rate !== null && (
-        <At y={top + 8}>
-          <Calendar rate={rate} width={width} height={height - top - 8} />
-        </At>
-      )}
-    </>
-  );
-}
-
-/** Draws each order's duration, with lines at the average, the limit, and the 99th percentile. */
-export function Times({ evidence: { orders, mean, limit }, width, height }: SheetProps<"times">) {
-  const p99 =
-    orders.map(({ ms }) => ms).toSorted((a, b) => a - b)[Math.ceil(0.99 * orders.length) - 1] ?? 0;
-  const yOf = (ms: number) => height - 12 - ((height - 62) * ms) / Math.max(p99, limit);
-  const size = width > 450 ? 18 : 13;
-  const chart = width - 8.3 * size;
-  const step = (chart - 10) / (orders.length || 1);
-  const mark = Math.min(28, step);
-  const lines = [
-    ["p99", p99],
-    ["limit", limit],
-    ["average", mean],
-  ] as const;
-  return (
-    <>
-      <Paper width={width} height={height} />
-      {orders
-        .toSorted((a, b) => a.ms - b.ms)
-        .map(({ ms, outcome }, i) => (
-          <g key={i}>
-            <rect
-              x={10 + i * step}
-              y={yOf(ms)}
-              width={step - 3}
-              height={yOf(0) - yOf(ms)}
-              rx={2}
-              style={{ fill: color(OUTCOMES[outcome].hue) }}
-            />
-            <Head
-              x={8.5 + (i + 0.5) * step}
-              y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
-              size={mark}
-              // Look 0 is Alice, and these are other customers.
-              look={1 + (i % 7)}
-              mood={outcome === "good" ? "happy" : "sad"}
-            />
-          </g>
-        ))}
-      {lines.map(([name, ms]) => (
-        <At key={name} y={yOf(ms)}>
-          <path
-            d={`M6 0 H${chart}`}
-            strokeWidth={2}
-            strokeDasharray={name === "limit" ? undefined : "5 5"}
-            style={{ stroke: color("ink") }}
-          />
-          <Chip
-            x={chart + 2}
-            anchor="start"
-            text={`${name}: ${(ms / 1000).toFixed(1)} s`}
-            hue={name === "limit" ? "gray" : ms > limit ? OUTCOMES.slow.hue : "good"}
-            look={name === "average" ? "solid" : "soft"}
-            size={size}
-          />
-        </At>
-      ))}
+      <At x={width / 2} y={0.56 * top}>
+        <Parcels tally={evidence} width={width} />
+      </At>
+      <At y={top + 8}>
+        <Calendar rate={rate} width={width} height={height - top - 8} />
+      </At>
     </>
   );
 }

@@ -4,13 +4,11 @@ import {
   At,
   Chip,
   color,
-  EDGE,
   Emblem,
   Explained,
   FAINT,
   hueOf,
   Mark,
-  SCENERY,
   shade,
   SURFACE,
   Text,
@@ -337,45 +335,17 @@ export function Timelines({
 }
 
 /** Draws each trace as a small waterfall, in which a missing span is a question mark. */
-export function Pieces({
-  evidence: { traces },
-  services,
-  hasIds,
-  width,
-  height,
-}: SheetProps<"pieces"> & { readonly hasIds: boolean }) {
+export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
   const step = width / Math.max(1, traces.length);
   const { isForChild } = useEnvironment();
   const row = (height - 52) / services.length;
   const icon = Math.min(20, row);
   const ends = traces.flatMap(({ tracks }) => tracks.flatMap(({ spans }) => spans.flat()));
   const scale = (step - icon - 20) / Math.max(600, ...ends);
-  if (traces.length === 0)
-    return (
-      <At x={width / 2} y={height / 2 - 12}>
-        <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
-          <path
-            d="M-16 -22 l-5 -14 l12 -6 l9 7 l10 -8 l11 8 l-4 13 Z"
-            style={{ fill: SCENERY.paper }}
-          />
-          <path d="M-26 -22 h52 l-7 50 h-38 Z M-11 -14 l2 34 M0 -14 v34 M11 -14 l-2 34" />
-        </g>
-        <Text y={46} text="No trace has been kept yet." size={16} />
-      </At>
-    );
   return traces.map(({ id, ink, tracks }, i) => (
     <At key={id} x={i * step + 2}>
       <Paper width={step - 4} height={height} />
-      {hasIds ? (
-        <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
-      ) : (
-        <Text
-          x={step / 2 - 2}
-          y={18}
-          text={tracks.length === services.length ? "complete" : "broken"}
-          size={step > 100 ? 15 : 13}
-        />
-      )}
+      <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
       {services.map((service, n) => {
         const spans = tracks.find((one) => one.service === service.id)?.spans;
         return (
@@ -397,7 +367,7 @@ export function Pieces({
                 width={Math.max(3, (to - from) * scale)}
                 height={0.72 * row}
                 rx={2}
-                style={{ fill: color(hasIds ? hueOf(ink) : "blue") }}
+                style={{ fill: color(hueOf(ink)) }}
               />
             ))}
           </At>

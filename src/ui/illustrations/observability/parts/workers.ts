@@ -31,8 +31,6 @@ export function useReactions(facts: Shop): (id: string) => Reaction {
         : { mood: "sad", says: "I was framed!", verdict: "Blamed!" };
     }
     if (errors[services.findIndex((one) => one.id === id)]) return { mood: "worried" };
-    if (isAlerting && evidence.type === "budget" && !rolledBack)
-      return { mood: "neutral", says: "Not me!" };
     if (isAlerting) return { mood: "neutral" };
     if (id === "web" && !isLab && isCut("c1", id))
       return { mood: "happy", says: "No complaints today!" };

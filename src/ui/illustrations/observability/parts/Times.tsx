@@ -1,0 +1,70 @@
+import type { Durations } from "../../../../protocols/observability/rooms.ts";
+import { At, Chip, color, Head } from "../../kit/index.ts";
+import { OUTCOMES } from "./OutcomeMark.tsx";
+
+/** Draws each order's duration, with lines at the average, the limit, and the 99th percentile. */
+export function Times({
+  orders,
+  mean,
+  limit,
+  width,
+  height,
+}: Durations & { readonly width: number; readonly height: number }) {
+  const p99 =
+    orders.map(({ ms }) => ms).toSorted((a, b) => a - b)[Math.ceil(0.99 * orders.length) - 1] ?? 0;
+  const yOf = (ms: number) => height - 12 - ((height - 62) * ms) / Math.max(p99, limit);
+  const size = width > 450 ? 18 : 13;
+  const chart = width - 8.3 * size;
+  const step = (chart - 10) / (orders.length || 1);
+  const mark = Math.min(28, step);
+  const lines = [
+    ["p99", p99],
+    ["limit", limit],
+    ["average", mean],
+  ] as const;
+  return (
+    <>
+      {orders
+        .toSorted((a, b) => a.ms - b.ms)
+        .map(({ ms, outcome }, i) => (
+          <g key={i}>
+            <rect
+              x={10 + i * step}
+              y={yOf(ms)}
+              width={step - 3}
+              height={yOf(0) - yOf(ms)}
+              rx={2}
+              style={{ fill: color(OUTCOMES[outcome].hue) }}
+            />
+            <Head
+              x={8.5 + (i + 0.5) * step}
+              y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
+              size={mark}
+              // Look 0 is Alice, and these are other customers.
+              look={1 + (i % 7)}
+              mood={outcome === "good" ? "happy" : "sad"}
+            />
+          </g>
+        ))}
+      {lines.map(([name, ms]) => (
+        <At key={name} y={yOf(ms)}>
+          <path
+            d={`M6 0 H${chart}`}
+            strokeWidth={2}
+            strokeDasharray={name === "limit" ? undefined : "5 5"}
+            style={{ stroke: color("ink") }}
+          />
+          <Chip
+            x={chart + 2}
+            y={{ p99: 0, limit: -0.3, average: 0.3 }[name] * size}
+            anchor="start"
+            text={`${name}: ${(ms / 1000).toFixed(1)} s`}
+            hue={name === "limit" ? "gray" : ms > limit ? OUTCOMES.slow.hue : "good"}
+            look={name === "average" ? "solid" : "soft"}
+            size={size}
+          />
+        </At>
+      ))}
+    </>
+  );
+}
