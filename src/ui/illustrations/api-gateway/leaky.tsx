@@ -16,6 +16,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
 } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
@@ -73,7 +74,7 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
   ];
   return (
     <>
-      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
       {rows.map(({ text, price, times, isLeaky }, row) => (
         <At key={text} y={(row * height) / 2}>
           <Panel x={4} y={4} width={width - 8} height={height / 2 - 8} />

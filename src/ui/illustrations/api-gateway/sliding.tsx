@@ -11,6 +11,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -37,7 +38,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const dial = createDial("The current time", STOPS, [now, setNow], (at) => `${at} s`);
   return (
     <>
-      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
       <Cheer when={now === EARLIEST} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
       <Panel x={xOf(now - WINDOW)} y={134} width={xOf(WINDOW) - xOf(0)} height={106} hue={hue} />

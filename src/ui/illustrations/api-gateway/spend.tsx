@@ -9,6 +9,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -65,7 +66,7 @@ function Picture({ width, height }: PictureProps<null>) {
     mistake !== null || isWon ? [{ label: "Start over", next: START }] : [send, ...wait];
   return (
     <>
-      <rect width={width} height={height} rx={6} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
       <Cheer when={isWon} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
       <Text x={12} y={16} anchor="start" text={`Clock: ${INTERVAL * waits} of 60 s`} size={16} />

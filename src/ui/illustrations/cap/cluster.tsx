@@ -15,6 +15,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
@@ -122,7 +123,7 @@ function Outcomes({ width, height }: Record<"width" | "height", number>) {
   const [pitch, row, legend] = isWide ? [36, 28, 64] : [19, 17, 42];
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       {FRIENDS.map((id, i) => (
         <At key={id} x={(i * width) / 2 + 0.8 * pitch} y={row}>
           <Head id={id} size={1.1 * pitch} />

@@ -10,6 +10,7 @@ import {
   hueOf,
   Person,
   SCENERY,
+  Scenery,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -34,11 +35,11 @@ function Picture({ facts: { show, clients }, width, height }: PictureProps<Airpo
   const fans = Math.floor(width / (0.72 * fan));
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={10}
-        style={{ fill: isForChild ? SCENERY.sky : SCENERY.night }}
+        fill={isForChild ? SCENERY.sky : SCENERY.night}
       />
       <path
         d={`M0 ${floor - 14} H${width} V${height - 10} q0 10 -10 10 H10 q-10 0 -10 -10 Z`}

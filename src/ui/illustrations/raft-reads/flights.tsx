@@ -5,6 +5,7 @@ import {
   Chip,
   Machine,
   SCENERY,
+  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -48,11 +49,11 @@ function Picture({ facts, width, height }: PictureProps<Airport>) {
   const { sky, venues, board, desk, client, person, wall, others } = width > 500 ? WIDE : NARROW;
   return (
     <>
-      <rect
+      <Scenery
         width={width}
         height={height}
         rx={10}
-        style={{ fill: isForChild ? SCENERY.grass : SCENERY.stone }}
+        fill={isForChild ? SCENERY.grass : SCENERY.stone}
       />
       <Skyline
         tour={{ ...facts, clients: facts.clients.slice(0, 1) }}

@@ -9,6 +9,7 @@ import {
   Mark,
   Handle,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -69,12 +70,7 @@ function Picture({ facts, width: fullWidth, height, time }: PictureProps<Facts>)
   const isWon = clients.every(({ state }) => state === "served");
   return (
     <g transform={`scale(${scale})`}>
-      <rect
-        width={width}
-        height={HEIGHT}
-        rx={8}
-        style={{ fill: isWon ? tint("good") : SCENERY.wall }}
-      />
+      <Scenery width={width} height={HEIGHT} rx={8} fill={isWon ? tint("good") : SCENERY.wall} />
       <Skyline tour={facts} width={width} height={GROUND} from={0} isHidden />
       {clients.map(
         ({ id, state }, i) =>

@@ -12,6 +12,7 @@ import {
   Machine,
   Mark,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -129,19 +130,19 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
   const look = { thickness: bar, size };
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <Banner
         tour={{ ...facts, clients: speakers }}
         width={width}
         height={banner}
         isHidden={false}
       />
-      <rect
+      <Scenery
         y={clients - row / 2 - 2}
         width={width}
         height={2 * row + 4}
         opacity={0.6}
-        style={{ fill: SCENERY.stone }}
+        fill={SCENERY.stone}
       />
       {ticks.map((second) => (
         <At key={second} x={xOf(second * SECOND)}>

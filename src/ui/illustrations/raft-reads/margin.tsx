@@ -10,6 +10,7 @@ import {
   Machine,
   Person,
   SCENERY,
+  Scenery,
   SURFACE,
   Text,
   tint,
@@ -144,7 +145,7 @@ function Picture({
   const [end, size, person] = [left + limit, isWide ? 18 : 13, isWide ? 112 : 58];
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <rect x={end} width={width - end} height={height} style={{ fill: tint("purple", 0.16) }} />
       <Cheer when={fit === "best"} />
       <Text

@@ -9,6 +9,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -57,7 +58,7 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
   );
   return (
     <g transform={`scale(${scale})`}>
-      <rect width={width} height={HEIGHT} rx={8} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.wall} />
       <ExampleTag x={8} y={17} anchor="start" />
       <rect
         x={xOf(-HALF.write)}

@@ -9,6 +9,7 @@ import {
   Mark,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -282,7 +283,7 @@ function Picture({ facts, width: fullWidth, height, messages }: PictureProps<Yar
   );
   return (
     <g transform={`scale(${scale})`}>
-      <rect width={width} height={HEIGHT} rx={8} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.wall} />
       {isChecking && follower.nextIndex > 1 && (
         <Check {...pair} isRejected={message?.label === "no match"} />
       )}

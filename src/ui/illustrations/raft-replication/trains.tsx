@@ -6,6 +6,7 @@ import {
   EDGE,
   hueOf,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -152,7 +153,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   );
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.wall }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <Banner
         tour={{ ...facts, clients }}
         width={width}

@@ -1,4 +1,4 @@
-import { EDGE, SCENERY } from "../../kit/index.ts";
+import { EDGE, SCENERY, Scenery } from "../../kit/index.ts";
 
 /** Draws the night outside, the lit lobby, and the wall with its marquee lights between them. */
 export function Building({
@@ -9,8 +9,8 @@ export function Building({
 }: Record<"width" | "height" | "wall" | "half", number>) {
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
-      <rect width={wall} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={wall} height={height} rx={12} fill={SCENERY.night} />
 
       <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
       {[7 - half, half - 7].map((dx) => (

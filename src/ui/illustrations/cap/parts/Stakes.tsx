@@ -12,6 +12,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   tint,
   useEnvironment,
   type Mood,
@@ -114,7 +115,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   const mood: Mood = isTogether ? "happy" : isStoodUp ? "sad" : "neutral";
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect y={ground - 4} width={width} height={27} rx={10} style={{ fill: SCENERY.grass }} />
       {stops.map((place) => (
         <At key={place} x={xOf(place)} y={ground}>
@@ -196,7 +197,7 @@ function Cart({ facts, width, height }: StakesProps) {
   const items = facts.copies[0]!.values;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sand }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sand} />
       <Chip x={10} y={18} anchor="start" text={`${facts.copies[0]!.id}’s cart`} />
       <At x={width / 2} y={height / 2} scale={scale}>
         {items.map((item, i) => (
@@ -233,7 +234,7 @@ function Seats({ facts, width, height, deciding }: StakesProps) {
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
       <At x={width / 2} y={height / 2} scale={scale}>
         <path d="M-26 -50 H26 L66 50 H-66 Z" style={{ fill: SCENERY.sun }} />
         {Array.from({ length: 2 * count }, (_, i) => (

@@ -11,6 +11,7 @@ import {
   LabNode,
   Person,
   SCENERY,
+  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -142,7 +143,7 @@ export function Skyline({ tour: { show, clients }, width, height, from, isHidden
   const right = Math.min(width, (width + from) / 2 + slot);
   return (
     <>
-      <rect width={width} height={height} rx={10} style={{ fill: SCENERY.sky }} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
       <path
         d={`M0 ${height} v-16 Q${0.2 * width} ${height - 44} ${0.45 * width} ${height - 18} T${width} ${height - 26} V${height} Z`}
         style={{ fill: tint("green", 0.28) }}

@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  Scenery,
   shade,
   SURFACE,
   Text,
@@ -85,13 +86,13 @@ export function Engine({
               rx={isWide ? 12 : 7}
               style={{ fill: tint(hue, 0.2) }}
             />
-            <rect
+            <Scenery
               x={right - cab}
               y={-low}
               width={cab}
               height={height - 2}
               rx={4}
-              style={{ fill: role === "leader" ? SURFACE : SCENERY.stone }}
+              fill={role === "leader" ? SURFACE : SCENERY.stone}
             />
           </g>
           <Wheels xs={[-0.28 * width, 0, 0.3 * width]} y={low} r={isWide ? 6 : 4} />
