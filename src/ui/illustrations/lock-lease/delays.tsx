@@ -30,7 +30,8 @@ function Picture(props: PictureProps<Delays>) {
   const caption = { x: left, y: -0.5 * size - 15, anchor: "start", size } as const;
   return (
     <>
-      <Stop {...props} />
+      {/* The panel says what happened to the late write, so the strip leaves that out. */}
+      <Stop {...props} facts={{ ...facts, firstWrite: null }} />
       <At y={yOf(0)}>
         <Padlock
           x={0.45 * left}
