@@ -107,7 +107,7 @@ function tableOf(
   const timeout = suspicionTimeout(world.settings, world.nodes.length);
   return {
     type: "illustration",
-    name: "swim/table",
+    name: isLab ? "swim/group" : "swim/table",
     title: "Who’s still in the game?",
     facts: { players: playersIn(world), hops, carriers, watched, timeout, isLab },
   };

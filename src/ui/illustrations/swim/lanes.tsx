@@ -7,10 +7,13 @@ import {
   Bubble,
   Chip,
   Clickable,
+  EDGE,
   Envelope,
   Explained,
   Person,
+  SCENERY,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -18,6 +21,7 @@ import {
 } from "../kit/index.ts";
 import { HUES } from "./parts/hues.ts";
 import { hueOfMessage } from "./parts/Messages.tsx";
+import { Duck, Pool } from "./parts/Pool.tsx";
 import { Room } from "./parts/Room.tsx";
 import { Seat } from "./parts/Seat.tsx";
 
@@ -87,10 +91,23 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
   );
 }
 
+/** Draws the front of an inner tube around a person of this size. */
+function Tube({ size }: { readonly size: number }) {
+  const d = "M-33 22 C-48 42 48 42 33 22";
+  return (
+    <g transform={`scale(${size / 80})`} strokeWidth={14} style={{ fill: "none" }}>
+      <ellipse cy={39} rx={42} ry={10} style={{ fill: tint("cyan", 0.4) }} />
+      <path d={d} strokeWidth={17} style={{ stroke: EDGE }} />
+      <path d={d} style={{ stroke: SCENERY.sun }} />
+      <path d={d} strokeDasharray="12 12" strokeLinecap="butt" style={{ stroke: SCENERY.paper }} />
+    </g>
+  );
+}
+
 function Detours(props: Props) {
   const { facts, width, height } = props;
-  const { isCut } = useEnvironment();
-  const [size, edge] = width > 500 ? [80, 70] : [46, 38];
+  const { isCut, isForChild } = useEnvironment();
+  const [size, edge] = width > 500 ? [80, 74] : [46, 42];
   const placeOf = (id: string): Point =>
     id === AMY || id === BO
       ? [id === AMY ? edge : width - edge, 0.38 * height]
@@ -116,12 +133,18 @@ function Detours(props: Props) {
   const endOf = (id: string, other: string): Point => {
     const [[x, y], [farX, farY]] = [placeOf(id), placeOf(other)];
     return [
-      x + Math.sign(farX - x) * 0.5 * size,
+      x + Math.sign(farX - x) * (width > 500 ? 0.6 : 0.54) * size,
       y + (HELPERS.includes(id) ? 0 : 0.33 * (farY - y)),
     ];
   };
   return (
     <g>
+      {!isForChild &&
+        [0.1, 0.2, 0.88].map((x, i) => (
+          <At key={x} x={x * width} y={(0.84 + 0.05 * (i % 2)) * height} scale={size / 64}>
+            <Duck status="up" />
+          </At>
+        ))}
       {links.map(([a = "", b = ""]) => (
         <g key={a + b} opacity={isSpare(a) || isSpare(b) ? 0.3 : 1}>
           <Road {...props} a={a} b={b} from={endOf(a, b)} to={endOf(b, a)} />
@@ -155,7 +178,8 @@ function Detours(props: Props) {
             size={size}
             mood={id === AMY ? mood : id === BO && isPinged ? "happy" : "neutral"}
           />
-          <Chip y={size / 2 + 4} text={id} size={13} />
+          {!isForChild && <Tube size={size} />}
+          <Chip y={size / 2 + 6} text={id} size={13} />
           {id === AMY && (hasAck || isOut) && (
             <Bubble
               y={-size / 2 - 6}
@@ -267,6 +291,19 @@ function BosLinks(props: Props) {
   );
 }
 
+function Picture(props: Props) {
+  const { facts, width, height } = props;
+  const { isForChild } = useEnvironment();
+  const isDetour = facts.players.length > 4;
+  return (
+    <g>
+      <Room width={width} height={height} />
+      {isDetour && !isForChild && <Pool y={6} width={width} height={height - 12} />}
+      {isDetour ? <Detours {...props} /> : <BosLinks {...props} />}
+    </g>
+  );
+}
+
 export default {
   sizes: [
     [720, 450],
@@ -277,10 +314,5 @@ export default {
       "Each link has two directions.",
       ...hops.map(({ from, to, kind, fate }) => `The ${kind} from ${from} to ${to}: ${fate}.`),
     ].join(" "),
-  Picture: (props) => (
-    <g>
-      <Room width={props.width} height={props.height} />
-      {props.facts.players.length > 4 ? <Detours {...props} /> : <BosLinks {...props} />}
-    </g>
-  ),
+  Picture,
 } satisfies Drawing<Table>;

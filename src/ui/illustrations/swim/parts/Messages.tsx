@@ -32,7 +32,7 @@ export const hasNumbersIn = ({ isLab, players }: Table, you: string | null): boo
   isLab || you !== null || players.some(({ incarnation }) => incarnation > 0);
 
 /** An indirect probe takes a ping-req, a ping, and two acks. */
-const DETOUR_LENGTH = 4;
+export const DETOUR_LENGTH = 4;
 /** A message on a cut link gets this fraction of the way. */
 const CUT_AT = 0.4;
 
@@ -82,7 +82,9 @@ function Flight({ from, to, label, progress, path, isNamed, width }: Traveler & 
   );
 }
 
-type MessagesProps = PictureProps<Table> & { readonly pathOf: (from: string, to: string) => Path };
+export type MessagesProps = PictureProps<Table> & {
+  readonly pathOf: (from: string, to: string) => Path;
+};
 
 /** Returns the four hops, in order, of the detour that ends with this ack. It returns none for any other hop. */
 function detourTo(last: Hop | undefined, hops: readonly Hop[]): readonly Hop[] {
@@ -240,42 +242,6 @@ export function Messages({ facts, messages, deciding, width, pathOf }: MessagesP
         ))}
     </g>
   );
-}
-
-/** Returns the messages of one recent indirect probe, through one helper, or else the latest lost message. */
-function failingProbeIn(messages: readonly Traveler[]): readonly Traveler[] {
-  const losses = messages.filter(({ fate }) => fate === "lost");
-  const request = messages.find(({ label, fate }) => label.includes("for me") && fate !== "lost");
-  if (!request) return losses.slice(-1);
-  const { from: prober, to: helper } = request;
-  const target = request.label.split(" ")[1];
-  const detour = messages.filter(
-    ({ id, from, to }) =>
-      id >= request.id &&
-      [from, to].includes(helper) &&
-      [from, to].some((end) => end === prober || end === target),
-  );
-  return [
-    ...losses.filter(({ from, to }) => from === prober && to === target).slice(-1),
-    ...detour.slice(0, DETOUR_LENGTH),
-  ];
-}
-
-/** Draws the lab's messages: arrows for one probe that is failing, and an envelope for any other message in flight. */
-export function Traffic({ messages, width, pathOf }: MessagesProps) {
-  const failing = failingProbeIn(messages);
-  return messages.map((message) => {
-    const { id, from, to, label, fate, progress } = message;
-    const [path, hue] = [pathOf(from, to), hueOfMessage(label)];
-    if (failing.includes(message)) {
-      const isLost = fate === "lost";
-      const length = isLost ? Math.max(0.3, 0.85 * progress) : progress;
-      return <Arrow key={id} {...path} hue={hue} width={3} isLost={isLost} progress={length} />;
-    }
-    if (fate !== "flying") return null;
-    const [x, y] = along(path.from, path.to, progress, path.bend);
-    return <Envelope key={id} x={x} y={y} hue={hue} size={width < 500 ? 14 : 20} />;
-  });
 }
 
 interface LabelProps extends Omit<FlightProps, "isNamed"> {
