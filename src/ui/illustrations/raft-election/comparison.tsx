@@ -11,6 +11,7 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -85,7 +86,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
   );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <g transform={`translate(${width / 2} 0) scale(${height / HEIGHT})`}>
         {[candidate, voter].map((server, i) => {
           const x = reach * (2 * i - 1);

@@ -13,6 +13,7 @@ import {
   Mark,
   Person,
   SCENERY,
+  Scenery,
   Speech,
   Text,
   Timer,
@@ -239,7 +240,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const alice = <Person id="c1" size={person} mood={mood} />;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs" && arc > 0} />}
       {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
         <Chip

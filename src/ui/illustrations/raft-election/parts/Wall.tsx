@@ -49,7 +49,7 @@ export function Wall({ layout }: { readonly layout: Layout }) {
           <polyline
             points={points}
             strokeWidth={isWide ? 12 : 8}
-            style={{ stroke: SCENERY.paper }}
+            style={{ stroke: SCENERY.wall }}
           />
           <polyline points={points} strokeWidth={2.5} style={{ stroke: color("blue") }} />
         </>
