@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Waits } from "../../protocols/publish-subscribe/close-ups.ts";
+import type { Topic } from "../../protocols/publish-subscribe/topic.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -100,4 +101,16 @@ test.each([
   const script = `seed 1; set others none; set consumers 1; set partitions 1; set session 45s; set batch ${batch}; latency all 100ms`;
   const { facts } = figureOf(play(scenario, script, 30), "waits") as Illustration<Waits>;
   expect(facts.waits.every((wait) => wait < 2e6)).toBe(isMet);
+});
+
+test.each([
+  ["4-crash", ["c1 crashed", "c1 removed", "c2 fetched", "c2 sent", "c2 committed"]],
+  ["4-commit-first", ["c1 committed", "c1 crashed", "c1 removed"]],
+])("in %s, the milestones after Mailer 1 gets the order are %j", (run, rest) => {
+  const { facts } = figureAt(run, 6.2, "steps") as Illustration<Topic>;
+  expect(facts.milestones.map(({ node, kind }) => `${node} ${kind}`)).toEqual([
+    "broker stored",
+    "c1 fetched",
+    ...rest,
+  ]);
 });

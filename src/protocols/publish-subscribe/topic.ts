@@ -66,12 +66,20 @@ export interface Tally {
   readonly coupons: number;
 }
 
+/** Something that a node did to an order, or that interrupted it. */
+export interface Milestone {
+  readonly node: NodeId;
+  readonly kind: "stored" | "fetched" | "sent" | "committed" | "crashed" | "removed";
+}
+
 export interface Topic {
   readonly broker: NodeId;
   readonly shelves: readonly Shelf[];
   readonly readers: readonly Reader[];
   readonly orders: readonly (Order & { readonly isSkipped: boolean })[];
   readonly tallies: Readonly<Record<string, Tally>>;
+  /** The latest milestones, oldest first. Only the scene about the two steps collects them. */
+  readonly milestones: readonly Milestone[];
   readonly batch: number;
   readonly sessionTimeout: Micros;
   readonly commitsFirst: boolean;
@@ -79,7 +87,7 @@ export interface Topic {
   readonly focus: "fan-out" | "group" | "steps" | "generations" | "lag" | "stalls" | "lab" | null;
 }
 
-interface History extends Pick<Topic, "tallies"> {
+interface History extends Pick<Topic, "tallies" | "milestones"> {
   readonly orders: readonly Order[];
   readonly tasks: Readonly<Record<NodeId, Task | null>>;
   readonly counted: readonly string[];
@@ -87,6 +95,7 @@ interface History extends Pick<Topic, "tallies"> {
 
 const [MAX_SHELVES, MAX_READERS, MAX_ORDERS, MAX_ENTRIES] = [3, 3, 4, 6];
 const LAB_READERS = 5;
+const MAX_MILESTONES = 7;
 /** The lab and the rush remember this many orders, because a coupon can come much later. */
 const LONG_MEMORY = 24;
 
@@ -180,12 +189,17 @@ function longestWaits({ orders }: History): Topic["orders"] {
 }
 
 /** Creates a picture of the topic. The lab's picture is null if it would have to leave out a partition or a subscriber. */
-export const topic = (id: string, title: string, focus: Topic["focus"] = null) =>
-  defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
+export function topic(id: string, title: string, focus: Topic["focus"] = null) {
+  const note = (state: History, node: NodeId, kind: Milestone["kind"]): History =>
+    focus === "steps"
+      ? { ...state, milestones: [...state.milestones, { node, kind }].slice(-MAX_MILESTONES) }
+      : state;
+  return defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
     id,
     current: true,
-    start: () => ({ orders: [], tallies: {}, tasks: {}, counted: [] }),
+    start: () => ({ orders: [], tallies: {}, tasks: {}, counted: [], milestones: [] }),
     on: {
+      crash: (state, { node }) => note(state, node, "crashed"),
       restart: (state, { node }) => ({ ...state, tasks: { ...state.tasks, [node]: null } }),
       deliver: {
         CommitReply: (state, { ok }, { node }) =>
@@ -193,14 +207,16 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
         Records(state, { entries }, { node }) {
           const name = entries.length > 1 ? "batch" : entries[0]!.key;
           return {
-            ...state,
+            ...note(state, node, "fetched"),
             tasks: { ...state.tasks, [node]: { name, isSent: false, commit: "open" } },
           };
         },
       },
       log: {
-        appended: (state, entry, { time }) => ({
-          ...state,
+        committed: (state, { member }) => note(state, member, "committed"),
+        removed: (state, { member }) => note(state, member, "removed"),
+        appended: (state, entry, { node, time }) => ({
+          ...note(state, node, "stored"),
           tallies: addToTally(state, entry.key, "orders"),
           orders: [
             ...state.orders.slice(
@@ -218,7 +234,9 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
               : one,
           );
           const tallies = addToTally(state, key, "coupons");
-          return withTask({ ...state, orders, tallies }, node, { isSent: true });
+          return withTask({ ...note(state, node, "sent"), orders, tallies }, node, {
+            isSent: true,
+          });
         },
       },
     },
@@ -231,7 +249,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
       if (focus === "lab" && !fits) return null;
       return {
         type: "illustration",
-        name: "publish-subscribe/topic",
+        name: focus === "steps" ? "publish-subscribe/tracking" : "publish-subscribe/topic",
         title,
         facts: {
           broker: BROKER,
@@ -239,6 +257,7 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
           readers,
           orders: focus === "lag" ? longestWaits(history) : ordersIn(world, history, focus),
           tallies: history.tallies,
+          milestones: history.milestones,
           batch: numberOf(world.settings.parameters["batch"]),
           sessionTimeout: numberOf(world.settings.parameters["session"]),
           commitsFirst: !ruleOn(world.settings, COMMIT_AFTER),
@@ -247,3 +266,4 @@ export const topic = (id: string, title: string, focus: Topic["focus"] = null) =
       };
     },
   });
+}

@@ -95,7 +95,7 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
         : shelves[order.partition]?.isStalled === true;
     const remark = canSpeak && remarkOf(order.coupons, isStuck);
     return (
-      <At key={id} x={x}>
+      <At key={id} x={canSpeak ? x + 60 : x}>
         <Customer
           order={order}
           earlier={earlier}

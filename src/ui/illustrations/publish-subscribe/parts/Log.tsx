@@ -97,12 +97,11 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
   // The scenes about one or two orders have room for larger envelopes.
   const isCloseUp =
-    isWide &&
     height > 100 &&
     you === null &&
     length < 4 &&
-    (focus === "steps" || focus === "generations");
-  const slots = isCloseUp ? 4 : SLOTS;
+    (focus === "steps" || (isWide && focus === "generations"));
+  const slots = isCloseUp ? (focus === "steps" ? 3 : 4) : SLOTS;
   const pitch = (width - left - end) / slots;
   const size = height > 100 && isWide ? 16 : 13;
   const floor = height - (isBare ? 0.3 * height : height > 100 ? 30 : 4);
@@ -173,6 +172,15 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           text={String(length)}
           size={size}
           hue="gray"
+        />
+      )}
+      {isSpelledOut && length < 4 && (
+        <Text
+          x={width - 90}
+          y={floor - tall / 2 - 6}
+          text={`Names that start\nwith ${partition === 0 ? "A, C, E" : "B, D, F"}…`}
+          hue="brown"
+          size={16}
         />
       )}
       {name === "Log" && isWide && lag > 0 && (
@@ -267,8 +275,11 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
                   y={tall > 40 ? -0.23 * tall : -tall / 2}
                   text={key}
                   size={
-                    isWide
-                      ? Math.min(focus === "stalls" ? 16 : isCloseUp ? 26 : 20, 0.62 * tall)
+                    isWide || isCloseUp
+                      ? Math.min(
+                          focus === "stalls" ? 16 : isCloseUp && isWide ? 26 : 20,
+                          0.62 * tall,
+                        )
                       : 13
                   }
                   weight={800}
