@@ -248,6 +248,11 @@ function Network({
           (!isCut(one.from, one.to) &&
             !keepers.some(({ id, role }) => id === one.from && role === "standby")),
       );
+  // A voter that refuses because it hears the primary gets an arrow for those heartbeats.
+  const heard = (isLab || isChallenge || you !== null ? [] : latest).flatMap(({ label, from }) => {
+    const primary = /^no, I hear (n\d)$/.exec(label)?.[1];
+    return primary === undefined || isCut(primary, from) ? [] : [{ primary, voter: from }];
+  });
   const road = endsOf("n1", "disk");
   const [signX, signY] = along(road.from, road.to, 0.5);
   return (
@@ -312,6 +317,15 @@ function Network({
           progress={fate === "flying" ? progress : 1}
           hue="good"
           width={3}
+        />
+      ))}
+      {heard.map(({ primary, voter }) => (
+        <Arrow
+          key={voter}
+          {...endsOf(primary, voter)}
+          hue="good"
+          width={isWide ? 4 : 3}
+          label={isWide ? (isForChild ? "I’m awake!" : "heartbeats") : undefined}
         />
       ))}
       {writes.map((write) => (
@@ -413,7 +427,7 @@ function remarksOn({ erased, blocks, uploads }: Album): string[] {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isChallenge, you, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const places = isWide ? WIDE : NARROW;
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
@@ -438,6 +452,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       : keeper,
   );
   const remarks = hasPhones && you === null ? remarksOn(facts) : [];
+  const rivals = keepers.filter(
+    ({ id, role }) => role === "primary" && nodeOf(id)?.status === "up",
+  );
+  const boasts = hasPhones && you === null && !isChallenge && !isForChild && rivals.length > 1;
   const network = (
     <Network
       facts={facts}
@@ -496,6 +514,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={15}
         />
       ))}
+      {boasts &&
+        rivals.map(
+          ({ id }) =>
+            id !== "n3" && (
+              <Bubble
+                key={id}
+                x={places[id]![0] + (id === "n1" ? -56 : 56)}
+                y={places[id]![1] + 24}
+                side={id === "n1" ? "left" : "right"}
+                text={"I’m in\ncharge!"}
+                hue="warning"
+                size={15}
+              />
+            ),
+        )}
       {!hasPhones &&
         CLIENTS.map((id, i) => (
           <At key={id} x={places[id]![0]} y={places[id]![1]}>

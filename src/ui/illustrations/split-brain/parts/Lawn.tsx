@@ -20,9 +20,12 @@ export function Lawn({ height, ...yard }: LawnProps) {
         rx={12}
         fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
-      <path
-        d={`M0 ${fence + 6} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: isForChild ? SCENERY.water : SCENERY.grass }}
+      <Scenery
+        y={fence + 6}
+        width={width}
+        height={height - fence - 6}
+        rx={12}
+        fill={isForChild ? SCENERY.water : SCENERY.grass}
       />
       <At y={fence}>
         <Yard {...yard} size={width > 500 ? 74 : 44} />

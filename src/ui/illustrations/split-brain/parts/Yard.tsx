@@ -82,6 +82,8 @@ export function Yard({
   const isWide = width > 500;
   // A scene shows a rejected photo with `TurnedAway`. Elsewhere, the links need that space.
   const isScene = !isLab && you === null;
+  // One case holds the blocks and the disk's symbol, to show that they're the same thing.
+  const hasCase = isWide && !isForChild;
   const font = isWide ? 16 : 13;
   const pitch = size + (isWide ? 28 : 18);
   const [half, top] = [1.5 * pitch + 4, isWide ? 26 : 20];
@@ -131,10 +133,10 @@ export function Yard({
           <rect
             x={-half - 6}
             y={top - 3}
-            width={2 * half + 12}
+            width={2 * half + (hasCase ? 92 : 12)}
             height={depth + 7}
             rx={8}
-            style={{ fill: tint("brown", 0.8) }}
+            style={{ fill: hasCase ? tint("blue", 0.25) : tint("brown", 0.8) }}
           />
           <rect
             x={-half}
@@ -174,7 +176,7 @@ export function Yard({
           </At>
         ))}
         {(!erased || !rejected || isWide || isHidden) && (
-          <At x={half + (isWide ? 50 : 44)} y={top + depth / 2}>
+          <At x={half + (isWide && !hasCase ? 50 : 44)} y={top + depth / 2}>
             {isForChild ? (
               <Person
                 id="disk"
@@ -190,6 +192,12 @@ export function Yard({
               />
             )}
             <Text y={isForChild ? size / 2 + 2 : 20} text="disk" size={font} />
+          </At>
+        )}
+        {hasCase && (
+          <At x={half + 20} y={top + depth - 12}>
+            <circle r={4} style={{ fill: color(isDown || isHidden ? "gray" : "good") }} />
+            <path d="M14 -3 h36 M14 3 h36" strokeWidth={2} style={{ stroke: EDGE }} />
           </At>
         )}
         {isDown && <Mark kind="cross" x={-half - 4} y={top} size={isWide ? 28 : 20} />}
