@@ -175,7 +175,7 @@ export const closeUps = [
   figureMetric("termination", (): Illustration<null> => ({
     type: "illustration",
     name: "three-phase-commit/termination",
-    title: "What does the backup find among the survivors?",
+    title: "When does the coordinator crash?",
     facts: null,
   })),
   figureMetric("islands", (world): Illustration<States> => ({

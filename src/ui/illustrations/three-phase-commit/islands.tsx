@@ -2,10 +2,10 @@
 import type { States } from "../../../protocols/three-phase-commit/illustrations.ts";
 import {
   At,
+  Bubble,
   Chip,
   color,
   Crown,
-  Emblem,
   Link,
   SCENERY,
   Scenery,
@@ -13,7 +13,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Good, hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
+import { hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
+import { PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
 
 /** These places and widths are fractions of the picture's width. */
 const COLUMNS = [0.16, 0.54, 0.84];
@@ -24,13 +25,21 @@ const ISLANDS = [
 
 function Picture({ facts: { shops }, width, height, messages }: PictureProps<States>) {
   const [zoom, size] = width > 500 ? [1.6, 20] : [1, 13];
-  const road = 0.86 * height;
+  const [ground, road] = [0.61 * height, 0.87 * height];
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       {ISLANDS.map(({ left, span, text, hue }) => (
         <At key={hue} x={left * width}>
           <Scenery y={8} width={span * width} height={height - 16} rx={28} fill={SCENERY.sand} />
+          <Scenery
+            x={6}
+            y={14}
+            width={span * width - 12}
+            height={ground - 14}
+            rx={24}
+            fill={SCENERY.grass}
+          />
           <Text
             x={(span * width) / 2}
             y={0.12 * height}
@@ -46,19 +55,20 @@ function Picture({ facts: { shops }, width, height, messages }: PictureProps<Sta
         strokeWidth={4}
         style={{ fill: "none", stroke: color("bad") }}
       />
-      {shops.slice(0, COLUMNS.length).map(({ id, state, record, isBackup, lock }, i) => (
+      {shops.slice(0, COLUMNS.length).map(({ id, state, record, isBackup }, i) => (
         <At key={id} x={COLUMNS[i]! * width}>
-          {isBackup && <Crown y={0.25 * height} size={30 * zoom} />}
-          <Good index={i} y={0.42 * height} size={70 * zoom} isFaded={state === "aborted"} />
-          <Emblem
-            name={lock ? "locked" : "unlocked"}
-            x={38 * zoom}
-            y={0.49 * height}
-            size={28 * zoom}
+          <PosedShop
+            index={i}
+            x={0}
+            ground={ground}
+            width={0.26 * width}
+            height={0.34 * height}
+            state={state}
           />
-          <Text y={0.61 * height} text={`${id}’s log`} size={size} />
+          {isBackup && <Crown x={-0.09 * width} y={0.25 * height} size={26 * zoom} />}
+          <Text y={0.655 * height} text="Log" size={size} />
           <Chip
-            y={0.7 * height}
+            y={0.73 * height}
             text={record ?? "empty"}
             hue={state === "abortable" ? "blue" : hueOfWord(state)}
             look="solid"
@@ -66,6 +76,15 @@ function Picture({ facts: { shops }, width, height, messages }: PictureProps<Sta
           />
         </At>
       ))}
+      {shops[0]?.isBackup && (
+        <Bubble
+          x={COLUMNS[0]! * width}
+          y={0.79 * height}
+          side="below"
+          text={"Anybody\nout there?"}
+          size={size}
+        />
+      )}
       <At y={road} scale={zoom}>
         <Link
           a="p2"

@@ -1,4 +1,5 @@
 /** A what-if: what the hall concludes from its timeout, with or without a limit on delays. */
+import { Cheer } from "../kit/Cheer.tsx";
 import {
   Arrow,
   At,
@@ -12,87 +13,122 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
 import { Backdrop, PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
 
-/** Each message's `reach` is a fraction of the picture's width. */
-const RUNNING = {
-  title: "Running: always in time",
-  reach: 0.5,
-  verdict: "It’s up.",
-  isRight: true,
-};
-const CRASHED = { title: "Crashed: silent", reach: null, verdict: "It crashed.", isRight: true };
-const SLOW = { title: "Running, but slow", reach: 0.68, verdict: "It crashed.", isRight: false };
-const casesOf = (isSynchronous: boolean) => [CRASHED, isSynchronous ? RUNNING : SLOW];
+/** Delays are in seconds. The synchronous model allows only the ones up to `LIMIT`. */
+const DELAYS = [0.2, 0.4, 0.6, 0.8, 1.2, 1.4];
+const [LIMIT, TIMEOUT] = [0.8, 1];
+/** Returns a time's place, as a fraction of the picture's width. */
+const reachOf = (delay: number): number => 0.28 + 0.28 * delay;
 
-function Picture({ facts, width, height }: PictureProps<boolean>) {
+const CRASHED = { title: "Crashed: silent", reach: null, verdict: "It crashed.", isRight: true };
+const runningWith = (delay: number) => ({
+  reach: reachOf(delay),
+  ...(delay < TIMEOUT
+    ? { title: "Running: in time", verdict: "It’s up.", isRight: true }
+    : { title: "Running, but slow", verdict: "It crashed.", isRight: false }),
+});
+
+function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>) {
+  const stops = DELAYS.filter((delay) => !isSynchronous || delay <= LIMIT);
+  const dial = useDial("The message’s delay", stops, 0.4, (delay) => `${delay} s`);
   const [band, zoom] = [(height - 34) / 2, width > 500 ? 1.45 : 1];
   const isWide = width > 500;
   const [ground, shopHeight] = isWide ? [band - 26, 114] : [band - 12, 94];
   return (
     <>
       <ExampleTag x={4} y={16} anchor="start" size={13} />
-      {casesOf(facts).map(({ title, reach, verdict, isRight }, i) => (
-        <At key={title} y={34 + band * i}>
-          <Backdrop width={width} height={band - 8} ground={ground} />
-          <Text x={14} y={20 * zoom} anchor="start" text={title} size={15 * zoom} weight={800} />
-          <At x={0.14 * width} y={ground - 12}>
-            <At y={-36 * zoom} rotate={reach ? 0 : 16}>
-              <Person
-                look={3}
-                size={66 * zoom}
-                mood={reach ? (isRight ? "happy" : "worried") : "asleep"}
-              />
+      {!isSynchronous && <Cheer when={dial.value > TIMEOUT} />}
+      {[CRASHED, runningWith(Math.min(dial.value, stops.at(-1)!))].map(
+        ({ title, reach, verdict, isRight }, i) => (
+          <At key={i} y={34 + band * i}>
+            <Backdrop width={width} height={band - 8} ground={ground} />
+            <Text x={14} y={20 * zoom} anchor="start" text={title} size={15 * zoom} weight={800} />
+            <At x={0.14 * width} y={ground - 12}>
+              <At y={-36 * zoom} rotate={reach ? 0 : 16}>
+                <Person
+                  look={3}
+                  size={66 * zoom}
+                  mood={reach ? (isRight ? "happy" : "worried") : "asleep"}
+                />
+              </At>
+              <Chip text="Coordinator" hue={reach ? "brown" : "bad"} size={13 * zoom} />
             </At>
-            <Chip text="Coordinator" hue={reach ? "brown" : "bad"} size={13 * zoom} />
-          </At>
-          {!isRight && (
+            {!isRight && isWide && (
+              <Bubble
+                x={0.21 * width}
+                y={0.4 * band}
+                side="right"
+                text="I’m right here!"
+                size={13 * zoom}
+              />
+            )}
+            {reach && (
+              <Arrow
+                from={[0.28 * width, ground - 10]}
+                to={[reach * width, ground - 10]}
+                hue="purple"
+                width={5}
+              />
+            )}
+            <Emblem
+              name={reach ? (isRight ? "envelope" : "snail") : "collision"}
+              x={(reach ? reach - 0.04 : 0.3) * width}
+              y={ground - 36 * zoom}
+              size={42 * zoom}
+            />
+            <PosedShop
+              index={0}
+              x={0.84 * width}
+              ground={ground}
+              width={106 * zoom}
+              height={shopHeight}
+              state={reach && isRight ? "committable" : "uncertain"}
+            />
             <Bubble
-              x={0.21 * width}
-              y={0.4 * band}
-              side="right"
-              text="I’m right here!"
+              x={0.84 * width}
+              y={ground - shopHeight - 5}
+              text={verdict}
+              hue={isRight ? "good" : "bad"}
               size={13 * zoom}
             />
-          )}
-          {reach && (
-            <Arrow
-              from={[0.28 * width, ground - 10]}
-              to={[reach * width, ground - 10]}
-              hue="purple"
-              width={5}
-            />
-          )}
-          <Emblem
-            name={reach ? (isRight ? "envelope" : "snail") : "collision"}
-            x={Math.min(0.53, (reach ?? 0.36) - 0.06) * width}
-            y={ground - 36 * zoom}
-            size={42 * zoom}
-          />
-          <PosedShop
-            index={0}
-            x={0.84 * width}
-            ground={ground}
-            width={106 * zoom}
-            height={shopHeight}
-            state={reach && isRight ? "committable" : "uncertain"}
-          />
-          <Bubble
-            x={0.84 * width}
-            y={ground - shopHeight - 5}
-            text={verdict}
-            hue={isRight ? "good" : "bad"}
-            size={13 * zoom}
-          />
-        </At>
-      ))}
+          </At>
+        ),
+      )}
       <path
-        d={`M${0.6 * width} 30 V${height - 8}`}
+        d={`M${reachOf(TIMEOUT) * width} 30 V${height - 8}`}
         strokeWidth={4}
         strokeDasharray="8 8"
         style={{ stroke: color("orange") }}
       />
-      <Chip x={0.6 * width} y={16} text="Hall’s timeout" hue="orange" look="solid" size={14} />
+      <Chip
+        x={reachOf(TIMEOUT) * width}
+        y={16}
+        text="Hall’s timeout"
+        hue="orange"
+        look="solid"
+        size={14}
+      />
+      {isSynchronous && (
+        <At x={reachOf(LIMIT) * width + 14} y={34 + band + ground}>
+          <path d={`M0 0 V${-66 * zoom}`} strokeWidth={5} style={{ stroke: color("bad") }} />
+          <Chip
+            x={-38 * zoom}
+            y={-70 * zoom}
+            text="Delay limit"
+            hue="bad"
+            look="solid"
+            size={13 * zoom}
+          />
+        </At>
+      )}
+      <Thumb
+        dial={dial}
+        setting="delay"
+        at={(delay) => [reachOf(delay) * width, 24 + band + ground]}
+      />
     </>
   );
 }
@@ -103,8 +139,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    casesOf(facts)
-      .map(({ title, verdict }) => `${title}. The hall concludes: ${verdict}`)
-      .join(" "),
+    `One coordinator crashed, and another sends a message whose delay you choose. ${facts ? "The delay has a limit, which is shorter than the hall’s timeout." : "The delay can be longer than the hall’s timeout."}`,
   Picture,
 } satisfies Drawing<boolean>;

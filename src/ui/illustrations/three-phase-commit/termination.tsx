@@ -1,72 +1,125 @@
-/** The termination protocol's three rules, with the hall as the backup coordinator. */
+/** The termination protocol's three rules. The learner moves the coordinator's crash to make the hall use each one. */
+import { useState } from "react";
+import { Cheer } from "../kit/Cheer.tsx";
 import {
-  Arrow,
   At,
-  Bubble,
   Chip,
   Crown,
+  Emblem,
+  ExampleTag,
+  Mark,
+  Panel,
+  Person,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { createDial } from "../kit/use-dial.ts";
 import { Good } from "../two-phase-commit/parts/Goods.tsx";
 import { Backdrop, PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
+import { RECIPIENTS, ruleFor, statesAfterSending } from "./parts/termination.ts";
 
 const RULES = [
-  {
-    finds: "Someone has decided",
-    states: ["committed", "committable"],
-    action: "Pass the\ndecision on!",
-    hue: "good",
-  },
-  {
-    finds: "Someone is committable",
-    states: ["committable", "uncertain"],
-    action: "Pre-commit,\nthen commit!",
-    hue: "purple",
-  },
-  {
-    finds: "Everyone is uncertain",
-    states: ["uncertain", "uncertain"],
-    action: "Abort!",
-    hue: "blue",
-  },
+  { finds: "Someone\nhas decided", action: "Pass it on", hue: "good" },
+  { finds: "Someone is\ncommittable", action: "Pre-commit", hue: "purple" },
+  { finds: "Everyone\nis uncertain", action: "Abort", hue: "blue" },
 ] as const;
+const PHASES = [
+  { name: "pre-commit", hue: "purple" },
+  { name: "commit", hue: "good" },
+] as const;
+const STOPS = [0, 1, 2, 3, 4, 5];
+/** The scene's run, in which one pre-commit got out. */
+const START = 1;
+
+const ruleAt = (sent: number): number => ruleFor(statesAfterSending(sent));
 
 function Picture({ width, height }: PictureProps<null>) {
-  const isWide = width > 500;
-  const band = (height - 8) / 3;
-  const [shopWidth, ground] = isWide ? [140, band - 14] : [110, band - 3];
-  return RULES.map(({ finds, states, action, hue }, i) => (
-    <At key={finds} y={i * (band + 4)}>
-      <Backdrop width={width} height={band} ground={ground} />
-      {states.map((state, k) => (
+  const [sent, setSent] = useState(START);
+  const [used, setUsed] = useState([ruleAt(START)]);
+  const move = (next: number) => {
+    setSent(next);
+    setUsed((rules) => [...new Set([...rules, ruleAt(next)])]);
+  };
+  const dial = createDial("Messages before the crash", STOPS, [sent, move], (n) => `${n} sent`);
+  const [size, shopWidth, shopHeight] = width > 500 ? [18, 176, 146] : [13, 106, 100];
+  const [ground, track] = [0.72 * height, 0.26 * height];
+  const [left, step] = [0.25 * width, 0.122 * width];
+  const [cardWidth, cardHeight] = [width / 3 - 10, height - ground - 20];
+  const xOf = (i: number) => (width * (i + 0.5)) / 3;
+  return (
+    <>
+      <Backdrop width={width} height={height} ground={ground} />
+      <ExampleTag x={6} y={15} anchor="start" size={13} />
+      <Cheer when={used.length === RULES.length} />
+      <At x={0.12 * width} y={track}>
+        <At y={-2.3 * size} rotate={12}>
+          <Person look={3} size={3.3 * size} mood="asleep" />
+        </At>
+        <Chip text={width > 500 ? "Coordinator" : "Crashed"} hue="bad" size={size} />
+      </At>
+      {PHASES.map(({ name, hue }, phase) => (
+        <At key={name} x={left + 3 * phase * step}>
+          <Text x={1.7 * step} y={size} text={name} hue={hue} size={size} weight={800} />
+          {RECIPIENTS.map((shop, i) => {
+            const isSent = 3 * phase + i < sent;
+            return (
+              <At key={shop} x={(i + 0.5) * step} y={0.54 * track}>
+                <Panel
+                  x={-0.4 * step}
+                  y={-1.4 * size}
+                  width={0.8 * step}
+                  height={2.8 * size}
+                  hue={isSent ? hue : "gray"}
+                />
+                <Good index={shop} size={2.2 * size} isFaded={!isSent} />
+                <Mark kind={isSent ? "check" : "cross"} x={0.3 * step} y={1.2 * size} size={size} />
+              </At>
+            );
+          })}
+        </At>
+      ))}
+      <Emblem name="collision" x={left + sent * step} y={track} size={2.9 * size + 8} />
+      {statesAfterSending(sent).map((state, i) => (
         <PosedShop
-          key={k}
-          index={k + 1}
-          x={1.08 * shopWidth * (k + 0.54)}
+          key={i}
+          index={i}
+          x={xOf(i)}
           ground={ground}
           width={shopWidth}
-          height={isWide ? 114 : 100}
+          height={shopHeight}
           state={state}
         />
       ))}
-      {isWide ? (
-        <>
-          <Text x={330} y={25} anchor="start" text={`${i + 1}. ${finds}`} size={22} weight={800} />
-          <Arrow from={[322, 98]} to={[400, 98]} hue={hue} width={5} />
-          <Good index={0} x={456} y={ground - 28} size={72} />
-          <Crown x={456} y={58} size={34} />
-          <Bubble x={504} y={92} side="right" text={action} hue={hue} size={23} />
-        </>
-      ) : (
-        <At x={width - 64}>
-          <Text y={26} text={`${i + 1}. ${finds}`} max={116} weight={800} />
-          <Chip y={74} text={action} hue={hue} width={108} />
-        </At>
-      )}
-    </At>
-  ));
+      <Crown x={xOf(0) - 0.36 * shopWidth} y={ground - shopHeight - 4} size={2 * size} />
+      {RULES.map(({ finds, action, hue }, i) => {
+        const fits = i === ruleAt(sent);
+        return (
+          <At key={finds} x={xOf(i)} y={ground + 13}>
+            <Panel
+              x={-cardWidth / 2}
+              y={0}
+              width={cardWidth}
+              height={cardHeight}
+              hue={fits ? hue : "gray"}
+            />
+            <Text y={0.3 * cardHeight} text={`${i + 1}. ${finds}`} size={size} />
+            <Chip
+              y={0.77 * cardHeight}
+              text={action}
+              hue={fits ? hue : "gray"}
+              look={fits ? "solid" : "open"}
+              size={size}
+            />
+            {fits && <Crown x={12 - cardWidth / 2} y={0} size={1.6 * size} />}
+            {used.includes(i) && <Mark kind="check" x={cardWidth / 2 - 8} y={0} size={size + 5} />}
+          </At>
+        );
+      })}
+      <Thumb dial={dial} setting="crash" at={(n) => [left + n * step, track]} />
+    </>
+  );
 }
 
 export default {
@@ -74,6 +127,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () => RULES.map(({ finds, action }) => `${finds}: ${action}`).join(" "),
+  describe: () =>
+    `A puzzle: choose how many messages the coordinator sends before it crashes. ${RULES.map(({ finds, action }) => `${finds}: ${action}.`).join(" ")}`,
   Picture,
 } satisfies Drawing<null>;
