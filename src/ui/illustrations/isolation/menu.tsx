@@ -1,4 +1,7 @@
-/** An example of dirty writes, in which two orders for a patient's dinner overwrite each other. */
+/** A puzzle about dirty writes, in which the learner interleaves two orders for a patient's dinner. */
+import { useState } from "react";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import {
   Arrow,
   At,
@@ -17,26 +20,37 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { HUES } from "./parts/Schedule.tsx";
+import { stepsTaken, writersOf, type Turns } from "./parts/turns.ts";
 
 const ORDERS = [
   { id: "ann", words: "Cake with\ncherries!", foods: ["shortcake", "cherries"] },
   { id: "bob", words: "Pizza with\nolives!", foods: ["pizza", "olive"] },
 ];
 
-/** Draws a row with both doctors' uncommitted writes, one on top of the other. */
-function Row({ row, size }: { readonly row: number; readonly size: number }) {
+const ROWS = ["dish", "topping"];
+const NAMES = ["Ann", "Bob"];
+
+interface RowProps {
+  readonly row: number;
+  readonly writers: Turns;
+  readonly size: number;
+}
+
+/** Draws a row with its uncommitted writes, the newest on top. */
+function Row({ row, writers, size }: RowProps) {
+  const last = writers.at(-1);
   return (
     <>
       <Panel x={-4.2 * size} y={0} width={8.4 * size} height={10.6 * size} />
       <Text y={1.1 * size} text={row === 0 ? "Dish" : "Topping"} size={size} />
-      {[row, 1 - row].map((side, turn) => (
+      {writers.map((side, turn) => (
         <At
           key={side}
           x={(side - 0.5) * 2.6 * size}
           y={(4.3 + 1.8 * turn) * size}
           rotate={14 * side - 7}
           scale={size / 18}
-          opacity={0.5 + 0.5 * turn}
+          opacity={side === last ? 1 : 0.5}
         >
           <rect
             x={-38}
@@ -52,8 +66,12 @@ function Row({ row, size }: { readonly row: number; readonly size: number }) {
       ))}
       <Text
         y={9.5 * size}
-        text={`${ORDERS[1 - row]!.id} overwrites`}
-        hue={HUES[1 - row]}
+        text={
+          last === undefined
+            ? "empty"
+            : `${ORDERS[last]!.id} ${writers.length > 1 ? "overwrites" : "writes"}`
+        }
+        hue={HUES[last ?? -1] ?? "gray"}
         size={size}
       />
     </>
@@ -61,27 +79,47 @@ function Row({ row, size }: { readonly row: number; readonly size: number }) {
 }
 
 function Picture({ width, height }: PictureProps<null>) {
+  const [turns, setTurns] = useState<Turns>([]);
   const size = width > 500 ? 20 : 13;
+  const winners = ROWS.map((_, row) => writersOf(turns, row).at(-1));
+  const [dish, topping] = winners.map((side, row) => ORDERS[side ?? -1]?.foods[row]);
+  const isServed = turns.length === 4;
+  const isMixed = isServed && winners[0] !== winners[1];
+  const verdict = isMixed ? "No one\nordered this!" : "Yum! Just\nas ordered.";
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.sky} />
       <Scenery y={0.62 * height} width={width} height={0.38 * height} fill={SCENERY.sand} />
       <ExampleTag x={width / 2} y={18} size={13} />
+      <Cheer when={isMixed} />
       {ORDERS.map(({ id, words }, side) => {
         const sign = 2 * side - 1;
+        const next = ROWS[stepsTaken(turns, side)];
         return (
           <At key={id} x={width / 2} y={40}>
-            <At x={sign * 0.4 * width} y={7.5 * size}>
+            <At x={sign * 0.4 * width} y={5.4 * size}>
               <Person id={id} shirt={HUES[side]} mood="happy" size={5 * size} />
               <Text y={-4.2 * size} text={words} hue={HUES[side]} size={size} />
+              {next && (
+                <At y={4.4 * size}>
+                  <Button
+                    label={`${NAMES[side]} writes the ${next}`}
+                    width={5 * size}
+                    height={3.2 * size}
+                    onPress={() => setTurns([...turns, side])}
+                  >
+                    <Text text={`Write\n${next}`} size={size} />
+                  </Button>
+                </At>
+              )}
             </At>
             <At x={sign * 4.4 * size}>
-              <Row row={side} size={size} />
+              <Row row={side} writers={writersOf(turns, side)} size={size} />
             </At>
             <Arrow
               from={[sign * 4.4 * size, 11 * size]}
               to={[sign * 2.5 * size, 0.62 * height]}
-              hue={HUES[1 - side]}
+              hue={HUES[winners[side] ?? -1] ?? "gray"}
               width={4}
             />
           </At>
@@ -94,10 +132,28 @@ function Picture({ width, height }: PictureProps<null>) {
           strokeWidth={2}
           style={{ fill: SURFACE, stroke: EDGE }}
         />
-        <Emblem name="pizza" size={5 * size} />
-        <Emblem name="cherries" x={0.3 * size} y={-0.8 * size} size={3 * size} />
-        <Emblem name="nauseated-face" x={9.5 * size} y={size} size={4 * size} />
-        <Bubble x={9.5 * size} y={-size} text={"No one\nordered this!"} hue="bad" size={size} />
+        {dish && <Emblem name={dish} size={5 * size} />}
+        {topping && <Emblem name={topping} x={0.3 * size} y={-0.8 * size} size={3 * size} />}
+        <At x={9.5 * size} y={size}>
+          {isMixed ? (
+            <Emblem name="nauseated-face" size={4 * size} />
+          ) : (
+            <Person look={5} mood={isServed ? "happy" : "neutral"} size={4.2 * size} />
+          )}
+          <Bubble
+            y={-2.2 * size}
+            text={isServed ? verdict : "What’s for\ndinner?"}
+            hue={isMixed ? "bad" : isServed ? "good" : undefined}
+            size={size}
+          />
+        </At>
+        {isServed && (
+          <At x={-9.5 * size}>
+            <Button label="Start over" width={7 * size} height={40} onPress={() => setTurns([])}>
+              <Text text="Start over" size={size} />
+            </Button>
+          </At>
+        )}
       </At>
     </>
   );
@@ -109,6 +165,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example: Ann orders cake with cherries, and Bob orders pizza with olives. Before either commits, he overwrites her dish and she overwrites his topping. The patient gets pizza with cherries.",
+    "A puzzle: Ann orders cake with cherries, and Bob orders pizza with olives. Each writes the dish and then the topping, and you pick who goes next. The patient gets the last write to each row.",
   Picture,
 } satisfies Drawing<null>;
