@@ -185,11 +185,19 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Rounds before the show", "52"],
     "Start the show",
   ],
+  "isolation/menu": [
+    "2.5",
+    "Ann writes the dish",
+    "Bob writes the dish",
+    "Bob writes the topping",
+    "Ann writes the topping",
+  ],
   "isolation/rounds": [
     "3.3",
     ["When Kim’s move commits", "2nd"],
     ["When Lee’s move commits", "3rd"],
   ],
+  "isolation/tickets": ["8.7", "Bob: Read rows", "Ann: Read rows", "Bob: Sign off"],
   "lamport-clocks/rig": ["6.4", ["Paula’s stamp", "stamp 3"], ["Rosa’s stamp", "stamp 2"]],
   "lamport-clocks/sketch": [
     "5.3",
