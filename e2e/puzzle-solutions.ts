@@ -97,6 +97,15 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["The message’s time", "2 s"],
     "Deliver it",
   ],
+  "consensus-impossibility/inputs": [
+    "5.4",
+    "Crash Bob",
+    "Try another rule",
+    "Crash Carol",
+    "Try another rule",
+    "Crash Alice",
+  ],
+  "consensus-impossibility/relay": ["7.3", "Stop the text to Alice", "Add round 2"],
   "consistency-models/points": [
     "7.3",
     ["When Sun takes effect", "1.3 s"],

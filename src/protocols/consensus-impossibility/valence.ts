@@ -23,7 +23,7 @@ const SHOWN = 3;
 
 export interface Inputs {
   readonly ids: readonly NodeId[];
-  /** Whether the one node whose input changes at the flip has crashed. */
+  /** Whether the learner can crash a node to hide its input. */
   readonly isMasked: boolean;
 }
 
@@ -38,7 +38,7 @@ export const flip = figureMetric("flip", (world) =>
 );
 
 export const masked = figureMetric("masked", (world) =>
-  inputs(world, `What if ${peers.names(world)[1]}’s phone had died?`, true),
+  inputs(world, "What if one phone dies?", true),
 );
 
 export interface Orders {

@@ -7,14 +7,13 @@ import {
   Envelope,
   Handle,
   Person,
-  SCENERY,
-  Scenery,
   Text,
   Timer,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Backdrop } from "./parts/Backdrop.tsx";
 import { Imp } from "./parts/Places.tsx";
 
 /** The time that fills the picture, unless one of the two is longer, in ms. */
@@ -43,7 +42,7 @@ function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
   ] as const;
   return (
     <g>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Backdrop width={width} height={height} horizon={0.42 * height} />
       <Person
         id="n2"
         x={LEFT / 2}
