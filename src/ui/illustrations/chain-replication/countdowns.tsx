@@ -15,11 +15,13 @@ import {
   type Point,
 } from "../kit/index.ts";
 import airport from "./airport.tsx";
+import { answeringAt } from "./parts/answering.ts";
+import { Booth } from "./parts/Booth.tsx";
 
 const RATES = [0.25, 0.5, 0.75, 1, 1.5, 2, 4];
-/** `hall` is the airport's height, `arc` is the radius of a handle's track, and `middle` is a stopwatch's center. */
-const WIDE = { hall: 190, middle: 300, arc: 86, size: 18 };
-const NARROW = { hall: 170, middle: 234, arc: 47, size: 13 };
+/** `hall` is the airport's height, `arc` is the radius of a handle's track, and `middle` and `side` place a stopwatch. */
+const WIDE = { hall: 190, middle: 300, side: 130, arc: 86, size: 18 };
+const NARROW = { hall: 170, middle: 234, side: 88, arc: 47, size: 13 };
 
 function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
   const { id, lease, timeout } = boards.at(-1)!;
@@ -54,7 +56,7 @@ function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
 function Picture(props: PictureProps<Airport>) {
   const { nodeOf, dialFor } = useEnvironment();
   const { width, height } = props;
-  const { hall, middle, arc, size } = width > 500 ? WIDE : NARROW;
+  const { hall, middle, side, arc, size } = width > 500 ? WIDE : NARROW;
   const watches = watchesOf(props);
   const hue = watches[0]!.share > 0 && watches[1]!.share <= 0 ? "bad" : "orange";
   const rateOf = (id: string) => (nodeOf(id)?.clock?.rate ?? 1e6) / 1e6;
@@ -70,8 +72,11 @@ function Picture(props: PictureProps<Airport>) {
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <airport.Picture {...props} height={hall} />
+      <At x={width / 2} y={width > 500 ? 310 : 232}>
+        <Booth servers={answeringAt(props.facts, props.time)} isWide={width > 500} />
+      </At>
       {watches.map(({ owner, name, share, text, effect }, i) => (
-        <At key={name} x={(0.25 + 0.5 * i) * width} y={middle - (hasSpeeds ? 0 : 0.6 * size)}>
+        <At key={name} x={i === 0 ? side : width - side} y={middle - (hasSpeeds ? 0 : 0.6 * size)}>
           {hasSpeeds && (
             <>
               <path
@@ -85,8 +90,8 @@ function Picture(props: PictureProps<Airport>) {
                 r={7}
                 style={{ fill: color("blue") }}
               />
-              <Text x={-arc - 2} y={size + 8} text="slow" size={size} hue="gray" />
-              <Text x={arc + 2} y={size + 8} text="fast" size={size} hue="gray" />
+              <Text x={4 - arc} y={size + 8} text="slow" size={size} hue="gray" />
+              <Text x={arc - 4} y={size + 8} text="fast" size={size} hue="gray" />
             </>
           )}
           <Timer left={share} size={1.1 * arc} hue={hue} />
@@ -117,6 +122,7 @@ export default {
     [
       airport.describe(props),
       ...watchesOf(props).map(({ name, text }) => `${name}: ${text}.`),
+      `Servers that answer reads: ${answeringAt(props.facts, props.time).length}.`,
     ].join(" "),
   Picture,
 } satisfies Drawing<Airport>;

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Explained,
   Handle,
   LabNode,
   Person,
@@ -66,11 +67,27 @@ function Picture({
       : { x: width / 2 + (i - (waiting - 1) / 2) * step, y: height - 52 };
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
+      {isTall &&
+        width > 500 &&
+        [0.2, 0.8].map((x) => (
+          <Emblem key={x} name="cloud-with-lightning-and-rain" x={x * width} y={24} size={42} />
+        ))}
       <path
         d={`M0 ${counter + 12} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: SCENERY.stone }}
+        style={{ fill: SCENERY.wall }}
       />
+      {!isTall && isOpen && waiting > 0 && (
+        <path
+          d={`${(readsAnywhere ? desks : desks.slice(-1))
+            .map((_, i) => `M${lastDesk - i * pitch} ${counter + 20} V${height - 42}`)
+            .join(" ")} M${left + pitch / 2} ${height - 42} H${width - left - pitch / 2}`}
+          strokeWidth={0.4 * person}
+          strokeLinecap="round"
+          strokeLinejoin="round"
+          style={{ fill: "none", stroke: tint("indigo", 0.35) }}
+        />
+      )}
       {isTall && isOpen && waiting > 0 && (
         <path
           d={`M${lastDesk} ${counter + 20} V${front + 0.3 * person} H${0.07 * width} V${back + 0.3 * person} H${0.94 * width}`}
@@ -101,6 +118,11 @@ function Picture({
                 y={-18 - 0.67 * sign}
                 size={sign}
               />
+            )}
+            {!isTall && isOpen && !isBusy && (
+              <Explained as="Idle server: has the data, but answers no reads">
+                <Emblem name="zzz" y={20 + person / 2} size={sign} />
+              </Explained>
             )}
             <LabNode id={id} x={-pitch / 2} y={-21} width={pitch} height={42}>
               <rect

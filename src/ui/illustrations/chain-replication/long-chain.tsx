@@ -18,6 +18,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Display } from "./parts/Display.tsx";
+import { Gate, Plane } from "./parts/Hall.tsx";
 
 const COLUMNS = 5;
 
@@ -57,6 +58,18 @@ function Picture({ facts: boards, width, height, messages }: PictureProps<readon
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      {isWide && (
+        <At x={0.785 * width} y={height / 2 - 46}>
+          <Gate gate="43" width={116} height={92} />
+          {boards.at(-1)?.committed?.gate === "43" && (
+            <At y={60} scale={0.8}>
+              <Explained as="Plane: waits at the official (committed) gate">
+                <Plane />
+              </Explained>
+            </At>
+          )}
+        </At>
+      )}
       {boards.map((one, i) => (
         <g key={one.id}>
           {i > 0 && <Arrow {...endsOf(boards[i - 1]!.id, one.id)} width={4} gap={2} />}
