@@ -26,6 +26,15 @@ test("a lost acknowledgment puts two copies in the queue", () => {
   expect(figureAt("5-outbox", 2.15, "outbox")).toMatchObject({ facts: { pipeline: { letters } } });
 });
 
+test("the aging account starts with the events that the projection has applied", () => {
+  expect(figureAt("1-a-command", 0.99, "running-total")).toMatchObject({
+    facts: [{ amount: 100 }, { amount: -30 }, { amount: 10 }],
+  });
+  expect(figureAt("1-a-command", 0.99, "publishing")).toMatchObject({
+    facts: { pipeline: { balance: 80, version: 3 } },
+  });
+});
+
 const labAt = (script: string, seconds: number) =>
   figureOf(play(scenario, `set workload off; ${script}`, seconds), "free-play");
 

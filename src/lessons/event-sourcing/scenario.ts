@@ -180,11 +180,6 @@ export const scenario = lesson({
     }),
     backlog,
     ...insideStore,
-    branch("running-total", "The balance, ready to read", {
-      tellers: 1,
-      showsQueue: true,
-      closeUp: "queue",
-    }),
     branch("rich", "Goal: the projection says 160", { tellers: 1, showsQueue: true }),
     branch("duplicate", "Will the withdrawal count twice?", {
       tellers: 1,

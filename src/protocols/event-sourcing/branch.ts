@@ -79,7 +79,7 @@ export interface Branch {
   /** Whether the picture names the command side and the read side. */
   readonly showsSides: boolean;
   /** A close-up leaves out the command side, and shows this part next to the projection. */
-  readonly closeUp: "relay" | "disk" | "queue" | "shop" | null;
+  readonly closeUp: "relay" | "disk" | "shop" | null;
   readonly dispute: Dispute | null;
   readonly isLab: boolean;
 }
@@ -224,7 +224,11 @@ export const branch = (id: string, title: string, cast: Cast) =>
     read: () => [],
     figure: ({ checks, hasFolded, crashed, lostAcks }, world): Illustration<Branch> => ({
       type: "illustration",
-      name: "event-sourcing/branch",
+      name: cast.closeUp
+        ? "event-sourcing/close-up"
+        : cast.dispute
+          ? "event-sourcing/jam"
+          : "event-sourcing/branch",
       title,
       facts: {
         store: STORE,

@@ -25,6 +25,12 @@ const tables = (id: string, title: string, hasOutbox: boolean) =>
 export const insideStore = [
   tables("transaction", "Two places, one write", true),
   tables("capture", "What if the relay read the log itself?", false),
+  figureMetric("running-total", (world): Illustration<readonly Entry[]> => ({
+    type: "illustration",
+    name: "event-sourcing/aging",
+    title: "Two ways to read the balance",
+    facts: logOf(world).slice(0, 3),
+  })),
   figureMetric("time-travel", (world): Illustration<readonly Entry[]> => ({
     type: "illustration",
     name: "event-sourcing/history",

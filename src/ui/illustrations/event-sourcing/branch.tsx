@@ -13,7 +13,6 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { CloseUp } from "./parts/CloseUp.tsx";
 import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Facade } from "./parts/Facade.tsx";
@@ -381,13 +380,6 @@ function Picture(all: PictureProps<Branch>) {
         <Strip {...props} pipeline={pipeline} />
       </>
     );
-  if (pipeline && facts.closeUp)
-    return (
-      <>
-        {wall}
-        <CloseUp {...props} pipeline={pipeline} />
-      </>
-    );
   const bottom = tellers.length > 1 && !pipeline ? floor - 4 : page;
   return (
     <>
@@ -401,11 +393,16 @@ function Picture(all: PictureProps<Branch>) {
           style={{ fill: tint("blue", 0.22) }}
         />
       )}
-      {width > 500 && !isShort && !isForChild && !pipeline && tellers.length === 1 && (
-        <At x={COUNTER.wide.handler} y={232}>
-          <Facade />
-        </At>
-      )}
+      {width > 500 &&
+        !isShort &&
+        !isForChild &&
+        !pipeline &&
+        !facts.dispute &&
+        tellers.length === 1 && (
+          <At x={COUNTER.wide.handler} y={232}>
+            <Facade />
+          </At>
+        )}
       <At x={layout.ledger} y={4}>
         <Ledger facts={facts} width={width - layout.ledger - 6} height={bottom - 4} />
       </At>

@@ -1,4 +1,4 @@
-import { color, EDGE, SCENERY, Scenery, SURFACE, Text, tint } from "../../kit/index.ts";
+import { color, EDGE, SCENERY, SURFACE, Text, tint } from "../../kit/index.ts";
 
 const STRIPES = 6;
 
@@ -21,7 +21,7 @@ export function Stall({ width }: { readonly width: number }) {
         ))}
         <circle cx={-9} cy={-64} r={9} style={{ fill: SCENERY.sun }} />
         <circle cx={9} cy={-64} r={9} style={{ fill: SCENERY.sun }} />
-        <Scenery x={left} y={-40} width={width} height={40} rx={3} fill={SCENERY.wood} />
+        <rect x={left} y={-40} width={width} height={40} rx={3} style={{ fill: SCENERY.wood }} />
       </g>
       <Text y={-20} text={"1 sale per\nsecond"} size={13} />
     </>

@@ -1,20 +1,25 @@
 /** The close-up enlarges the queue and the projection, next to either the relay or the client. */
-import type { Branch, Pipeline } from "../../../../protocols/event-sourcing/branch.ts";
+import type { Branch, Pipeline } from "../../../protocols/event-sourcing/branch.ts";
 import {
   At,
   Bubble,
   Chip,
+  Clickable,
   Emblem,
   Link,
   Person,
+  SCENERY,
+  Scenery,
   Speech,
   Text,
   useEnvironment,
+  type Drawing,
   type PictureProps,
-} from "../../kit/index.ts";
-import { Countdown } from "./Countdown.tsx";
-import { Belt, Board, Tray, Truck } from "./Mail.tsx";
-import { Stall } from "./Stall.tsx";
+} from "../kit/index.ts";
+import branch from "./branch.tsx";
+import { Countdown } from "./parts/Countdown.tsx";
+import { Belt, Board, Tray, Truck } from "./parts/Mail.tsx";
+import { Stall } from "./parts/Stall.tsx";
 
 type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
 
@@ -90,14 +95,20 @@ function Reader({
   board,
 }: Props & { readonly board: number }) {
   const { client } = facts.tellers[0]!;
-  const seen = useEnvironment().nodeOf(client)?.outcomes?.latest?.text;
+  const { nodeOf, actionOn } = useEnvironment();
+  const seen = nodeOf(client)?.outcomes?.latest?.text;
+  const read = { type: "request", request: `${client} read` } as const;
   const shock = SHOCKS[seen ?? ""];
   const bubble = { x: 60, y: MIDDLE - 26, size: 15 };
   return (
     <>
       <Person id={client} x={60} y={MIDDLE + 28} size={104} />
       <Chip x={60} y={MIDDLE + 80} text={client} hue="ink" look="solid" size={13} />
-      {shock ? (
+      {actionOn(read) && !nodeOf(client)?.waitingSince && !seen?.startsWith("Balance") ? (
+        <Clickable subject={read} x={6} y={MIDDLE - 78} width={108} height={50}>
+          <Chip x={60} y={MIDDLE - 53} text={"Check the\nbalance"} hue="blue" look="solid" />
+        </Clickable>
+      ) : shock ? (
         <Bubble {...bubble} text={shock} size={13} hue="warning" />
       ) : (
         <Speech {...bubble} id={client} />
@@ -143,7 +154,7 @@ function Disk({ facts, pipeline: { view, version }, size }: Props & { readonly s
   );
 }
 
-export function CloseUp(all: Props) {
+function CloseUp(all: Props) {
   const { facts, pipeline, messages } = all;
   const scale = all.width > 500 ? 1.5 : 1;
   const width = all.width / scale;
@@ -153,7 +164,7 @@ export function CloseUp(all: Props) {
   const board =
     facts.closeUp === "relay" ? 0.2 * (width - 330) : (width - 100) / 2 - (hasStall ? 36 : 0);
   // A long backlog comes with a longer balance.
-  const boardWidth = BOARD_WIDTH + (facts.closeUp === "queue" || facts.closeUp === "shop" ? 50 : 0);
+  const boardWidth = BOARD_WIDTH + (facts.closeUp === "shop" ? 50 : 0);
   const [center, right] = [board + boardWidth / 2, board + boardWidth];
   return (
     <At y={all.height - 102 * scale} scale={scale}>
@@ -196,3 +207,28 @@ export function CloseUp(all: Props) {
     </At>
   );
 }
+
+function Picture(props: PictureProps<Branch>) {
+  const { facts, width, height, messages } = props;
+  return (
+    <>
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      {facts.pipeline && (
+        <CloseUp
+          {...props}
+          pipeline={facts.pipeline}
+          messages={messages.filter(({ label }) => label !== "what’s new?")}
+        />
+      )}
+    </>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: branch.describe,
+  Picture,
+} satisfies Drawing<Branch>;
