@@ -207,7 +207,8 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
         <Moves isWide={isWide} />
       </At>
       {(isCrowd ? [] : flying).map(({ id, from, label, progress }) => {
-        const [x, y] = placeOf(indexOf(from) + 0.42 + 0.16 * progress);
+        // A phone's ring has little room between the seats, so a card moves less there.
+        const [x, y] = placeOf(indexOf(from) + 0.42 + (isWide ? 0.16 : 0.04) * progress);
         return (
           <At key={id} x={x} y={y}>
             <Card label={label} font={font} />
