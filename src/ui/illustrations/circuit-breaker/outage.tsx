@@ -25,8 +25,8 @@ import { STATES } from "./parts/States.tsx";
 /** The length of the toy's run, and the time between two of its shoppers. */
 const [LENGTH, GAP] = [24 * SECOND, 0.6 * SECOND];
 
-/** Each result has its own lane, at this fraction of the picture's height. */
-const LANES = {
+/** Each result has its own row, at this fraction of the picture's height. */
+const ROWS = {
   served: { y: 0.49, label: "Got the page", mood: "happy", fill: SCENERY.grass },
   rejected: { y: 0.66, label: "Got a quick no", mood: "neutral", fill: SCENERY.sand },
   timedOut: { y: 0.83, label: "Waited for an error", mood: "sad", fill: SCENERY.velvet },
@@ -52,7 +52,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.sky} />
-      {Object.entries(LANES).map(([result, { y, label, fill }]) => (
+      {Object.entries(ROWS).map(([result, { y, label, fill }]) => (
         <At key={result} y={y * height}>
           <rect width={width} height={0.17 * height} style={{ fill }} />
           <Text x={margin} y={0.8 * size} anchor="start" text={label} size={size} />
@@ -148,17 +148,17 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
           <Head
             key={arrived}
             x={xOf(arrived)}
-            y={(LANES[result].y + 0.09 + 0.042 * (place % 2)) * height}
+            y={(ROWS[result].y + 0.09 + 0.042 * (place % 2)) * height}
             look={place}
             size={head}
-            mood={isNeedless ? "sad" : LANES[result].mood}
+            mood={isNeedless ? "sad" : ROWS[result].mood}
           />
         );
       })}
       {needless > 0 && (
         <Chip
           x={width - 6}
-          y={LANES.rejected.y * height + 0.6 * size}
+          y={ROWS.rejected.y * height + 0.6 * size}
           anchor="end"
           text={`${needless} ${isForChild ? "turned away" : "rejected"} for no reason`}
           hue="bad"
@@ -168,7 +168,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
       {failedTrials > 0 && (
         <Chip
           x={width - 6}
-          y={LANES.timedOut.y * height + size}
+          y={ROWS.timedOut.y * height + size}
           anchor="end"
           text={`${failedTrials} failed ${isForChild ? "test" : "trial"}${failedTrials > 1 ? "s" : ""}`}
           hue="bad"

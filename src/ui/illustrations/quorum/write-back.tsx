@@ -20,7 +20,7 @@ import {
 } from "../kit/index.ts";
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Landmark, Postcard, Surroundings } from "./parts/City.tsx";
+import { Landmark, Postcard, Outskirts } from "./parts/City.tsx";
 import { Countryside, ROAD } from "./parts/Countryside.tsx";
 import { readAfter, SHOPS } from "./parts/repairs.ts";
 
@@ -46,7 +46,7 @@ function Road({ sentTo, width, size }: RoadProps) {
       <Countryside width={width} sky={size} />
       {["Rome", "Oslo"].map((city) => (
         <At key={city} x={xOf(city)}>
-          <Surroundings city={city} size={size} />
+          <Outskirts city={city} size={size} />
           <Landmark city={city} y={-0.33 * size} size={size} />
           <Chip y={10} text={city} hue={hueOf(city)} look="solid" size={13} />
         </At>

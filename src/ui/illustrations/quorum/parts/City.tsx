@@ -52,7 +52,7 @@ export function Landmark({ city, size, ...place }: CityProps) {
 }
 
 /** Draws the trees and houses behind a landmark of this size, which stands on the origin. */
-export function Surroundings({ city, size }: CityProps) {
+export function Outskirts({ city, size }: CityProps) {
   return (
     <At scale={size / 40}>
       <g strokeWidth={0.7} style={{ stroke: EDGE, fill: tint("green", 0.6) }}>

@@ -13,7 +13,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { Landmark, Surroundings } from "./City.tsx";
+import { Landmark, Outskirts } from "./City.tsx";
 import { Countryside, ROAD, Warehouse } from "./Countryside.tsx";
 
 const CITIES = ["Rome", "Oslo", "Lima"];
@@ -67,7 +67,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
         const hold = actionOn({ type: "choice", label: HOLDS[city] ?? "" }) && HOLDS[city];
         return (
           <At key={city} x={xOf(city)} y={ground}>
-            {!hold && <Surroundings city={city} size={size} />}
+            {!hold && <Outskirts city={city} size={size} />}
             <Clickable
               subject={{ type: "choice", label: hold ?? CHOICES[city] ?? city }}
               x={-0.7 * size}
