@@ -31,7 +31,7 @@ function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
       name: `${id}’s lease`,
       countdown: lease,
       over: "expired",
-      effect: `At zero, ${id} stops answering`,
+      effect: `At zero, ${id} goes quiet`,
     },
     {
       owner: "master",
