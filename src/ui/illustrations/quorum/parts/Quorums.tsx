@@ -276,16 +276,19 @@ export function Edges({
     return (
       <At key={setting} y={trays + (i + 0.5) * row}>
         {!rounds[i] && <Label {...{ isWrite, need, hue, layout }} />}
-        <rect
-          x={isWrite ? left + inset : edgeOf(need)}
-          y={2 - row / 2}
-          width={need * step - 2 * inset}
-          height={row - 4}
-          rx={9}
-          strokeWidth={2.2}
-          strokeDasharray="6 5"
-          style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}
-        />
+        {/* The first replicas to respond make the quorum, and they may not be the outlined ones. */}
+        {(planned || rounds[i]?.stage !== "done") && (
+          <rect
+            x={isWrite ? left + inset : edgeOf(need)}
+            y={2 - row / 2}
+            width={need * step - 2 * inset}
+            height={row - 4}
+            rx={9}
+            strokeWidth={2.2}
+            strokeDasharray="6 5"
+            style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}
+          />
+        )}
         <Handle
           setting={setting}
           at={(size) => [Math.min(layout.width - 14, edgeOf(size) + (isWrite ? 6 : -6)), 0]}
