@@ -87,6 +87,7 @@ for (const lesson of [
   "raft-replication",
   "raft-reads",
   "raft-membership",
+  "split-brain",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {
     await visit(page, host, `${site}${lesson}/`);

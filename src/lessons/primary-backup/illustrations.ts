@@ -271,7 +271,7 @@ function albumsOf(
       const hasBadges = (hasSteps || hasSides) && isReplaced;
       return {
         type: "illustration",
-        ...(hasSides ? { name: "primary-backup/sides" } : { name: "primary-backup/albums" }),
+        ...(hasSides ? { name: "split-brain/sides" } : { name: "primary-backup/albums" }),
         title: isLab ? "Each log’s latest three writes" : RULES[modeOf(world)]!,
         facts: {
           albums,

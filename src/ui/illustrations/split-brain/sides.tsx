@@ -19,11 +19,11 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Book, coverOf } from "./parts/Book.tsx";
-import { Client, Operator } from "./parts/People.tsx";
-import { ErasedPhoto, Photo } from "./parts/Photo.tsx";
-import { Cord, Pings } from "./parts/Watch.tsx";
-import { photoIn, Wire } from "./parts/Wire.tsx";
+import { Book, coverOf } from "../primary-backup/parts/Book.tsx";
+import { Client, Operator } from "../primary-backup/parts/People.tsx";
+import { ErasedPhoto, Photo } from "../primary-backup/parts/Photo.tsx";
+import { Cord, Pings } from "../primary-backup/parts/Watch.tsx";
+import { photoIn, Wire } from "../primary-backup/parts/Wire.tsx";
 
 interface Layout {
   readonly book: { readonly width: number; readonly height: number };
