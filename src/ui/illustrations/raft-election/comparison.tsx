@@ -20,8 +20,8 @@ import {
 /** The picture's height before scaling. */
 const HEIGHT = 330;
 const QUESTIONS = [
-  { text: "1. Last entry’s term", field: "term" },
-  { text: "2. Log length", field: "index" },
+  { text: "1. Last entry: later term wins", field: "term" },
+  { text: "2. If tied: longer log wins", field: "index" },
 ] as const;
 
 const LANDMARKS: Readonly<Record<string, string>> = {
@@ -65,7 +65,7 @@ function Contender({ id, role, term, log, vote }: Server) {
   return (
     <>
       <Machine id={id} y={56} width={112} height={64} isLeader={role === "leader"}>
-        <Text text={`term ${term}\n${status}`} size={15} />
+        <Text text={`now term ${term}\n${status}`} size={15} />
       </Machine>
       {log.slice(-3).map((entry, i) => (
         <At key={entry.index} y={yOfEntry(i)}>

@@ -1,4 +1,4 @@
-/** Figure 4 of the Raft paper, with each server standing in its current state. */
+/** Figure 4 of the Raft paper and the simulation's optional rule, with each server standing in its current state. */
 import type { Cluster } from "../../../lessons/raft-election/pictures.ts";
 import {
   Arrow,
@@ -88,22 +88,29 @@ function Picture({ facts: { servers }, width, height }: PictureProps<Cluster>) {
         {...line}
       />
       <Text
-        x={(isWide ? 0.4 : 0.45) * width}
+        x={(isWide ? 0.45 : 0.485) * width}
         y={y + 1.45 * radius}
         text={"hears from its term’s leader,\nor sees a higher term"}
         hue="blue"
         size={size}
       />
+      <Text
+        x={(isWide ? 0.45 : 0.485) * width}
+        y={y + 1.45 * radius + 1.9 * size}
+        text="optional: majority says no"
+        hue="gray"
+        size={isWide ? 15 : 13}
+      />
       <Arrow
         from={rim(leader, 180)}
         to={rim(follower, 195)}
-        bend={(isWide ? 1.5 : 1.9) * radius}
+        bend={(isWide ? 1.5 : 2.1) * radius}
         hue="blue"
         {...line}
       />
       <Text
         x={candidate}
-        y={height - (isWide ? 24 : 22)}
+        y={height - (isWide ? 24 : 14)}
         text="sees a higher term"
         hue="blue"
         size={size}
@@ -138,6 +145,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "A server starts as a follower, and becomes a candidate when its timer expires. A candidate starts a new term if its timer expires again, leads if it wins a majority, and follows if it hears from its term’s leader or sees a higher term. A leader follows if it sees a higher term.",
+    "A server starts as a follower, and becomes a candidate when its timer expires. A candidate starts a new term if its timer expires again, leads if it wins a majority, and follows if it hears from its term’s leader or sees a higher term, or optionally if a majority refuses it. A leader follows if it sees a higher term.",
   Picture,
 } satisfies Drawing<Cluster>;
