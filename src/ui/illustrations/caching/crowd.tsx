@@ -73,6 +73,12 @@ function Picture({
     const row = ((place === "hall" ? ((2 * i) % 5) + 0.5 : n % 6) + 0.5) / 6;
     return { place, x: floor.x + x, y: floor.y + depth * row };
   });
+  const hits = messages.flatMap(({ id, from, to, fate, value, progress }) => {
+    const head = heads[Number(to.slice(1)) - 1];
+    if (!isTall || from !== "cache" || fate !== "flying" || !value || !head) return [];
+    const [x, y] = along([margin + box.width / 2, box.y + box.height], [head.x, head.y], progress);
+    return { id, value, x, y };
+  });
   const ropeAt = (count: number) => [floor.x + edgeOf(count + 4), floor.y + depth / 2] as const;
   const reader = isForChild ? "kid" : "web server";
   const isSwamped = counts.kitchen > SWAMPED;
@@ -162,14 +168,10 @@ function Picture({
           mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
         />
       ))}
-      {messages.map(({ id, from, to, fate, value, progress }) => {
-        const head = heads[Number(to.slice(1)) - 1];
-        if (!isTall || from !== "cache" || fate !== "flying" || !value || !head) return null;
-        const [x, y] = along(
-          [margin + box.width / 2, box.y + box.height],
-          [head.x, head.y],
-          progress,
-        );
+      {hits.map(({ id, value, x, y }, i) => {
+        // A hit that would overlap an earlier one stays hidden until they part.
+        if (hits.slice(0, i).some((one) => Math.hypot(one.x - x, one.y - y) < 1.15 * size))
+          return null;
         return (
           <Explained key={id} as="Hit: the cache’s copy, on its way to a reader">
             <At x={x} y={y}>

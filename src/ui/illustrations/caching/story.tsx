@@ -1,6 +1,6 @@
 /** A table with a column for each step. It shows what the cache and the database hold afterward. */
 import type { Step } from "../../../protocols/caching/story.ts";
-import { At, Chip, color, SCENERY, Scenery, Text, tint, type Drawing } from "../kit/index.ts";
+import { At, Chip, color, SCENERY, Text, tint, type Drawing } from "../kit/index.ts";
 import type { PictureProps } from "../kit/index.ts";
 import { Burst, Dish } from "./parts/Props.tsx";
 
@@ -17,12 +17,12 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
     <>
       {(["cache", "db"] as const).map((id, i) => (
         <At key={id} y={HEADER + i * row}>
-          <Scenery
+          <rect
             y={1}
             width={width}
             height={row - 2}
             rx={8}
-            fill={i ? tint("blue") : SCENERY.grass}
+            style={{ fill: tint(i ? "blue" : "green") }}
           />
           <Text x={names / 2} y={row / 2} text={id} size={size} />
         </At>

@@ -8,6 +8,7 @@ import {
   Envelope,
   Explained,
   hueOf,
+  SURFACE,
   Token,
   useEnvironment,
   type Point,
@@ -156,6 +157,7 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
                 width={2 * size + 42}
                 height={1.3 * size + 15}
               >
+                {value && <circle cy={-0.3 * size} r={0.56 * size} style={{ fill: SURFACE }} />}
                 {value && <Dish dish={value} size={size} y={-0.3 * size} />}
                 {(!value || !(isForChild || isTight)) && (
                   <Chip
