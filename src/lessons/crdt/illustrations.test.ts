@@ -75,3 +75,10 @@ test("only A’s copy for B is a return trip", () => {
   expect(partyAt("2-no-coordination.txt", 1).isReturnTrip).toBe(false);
   expect(partyAt("2-no-coordination.txt", 1, "a-into-b").isReturnTrip).toBe(true);
 });
+
+test("an operation has the time at which it was sent", () => {
+  const { sends } = partyAt("3-duplicates-op.txt", 4);
+  expect(sends[0]!.time).toBeGreaterThan(1_000_000);
+  expect(sends[0]!.time).toBeLessThan(1_200_000);
+  expect(partyAt("3-duplicates-state.txt", 4).sends).toEqual([]);
+});

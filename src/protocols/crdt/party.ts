@@ -27,6 +27,7 @@ const { defineMetric } = defineChecks<typeof logEvents, ReplicaMessage | ClientR
 
 const PAIR = ["n1", "n2"];
 const TRIO = [...PAIR, "n3"];
+const MAX_SENDS = 16;
 /** The most items in a copy, and letters in the mail, that the picture keeps. */
 const MAX_ITEMS = 6;
 const MAX_LETTERS = 16;
@@ -120,6 +121,8 @@ export interface Race {
 export interface Party {
   readonly replicas: readonly Replica[];
   readonly letters: readonly Letter[];
+  /** When each of the latest operations was sent. */
+  readonly sends: readonly { readonly id: number; readonly time: Micros }[];
   readonly isOpBased: boolean;
   /** Whether the picture shows the second merge of an exchange, when the clients' answers are old news. */
   readonly isReturnTrip: boolean;
@@ -134,6 +137,7 @@ export interface BusyParty {
 interface Mail {
   readonly writes: Race["writes"];
   readonly letters: readonly Letter<Payloads>[];
+  readonly sends: Party["sends"];
   /** Each client's latest acknowledged update. */
   readonly requests: Readonly<Record<NodeId, Operation>>;
   /** The item that each client's latest update tried to remove, if any. */
@@ -197,7 +201,7 @@ function newWrites({ writes }: Mail, world: World): Race["writes"] {
 function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], hasRace = false) {
   return defineMetric<Mail>({
     id,
-    start: () => ({ writes: [], letters: [], requests: {}, unwanted: {}, hasRead: {} }),
+    start: () => ({ writes: [], letters: [], sends: [], requests: {}, unwanted: {}, hasRead: {} }),
     on: {
       deliver: {
         ClientRequest: (mail, { operation }, { node }, world) =>
@@ -219,10 +223,12 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
     step(mail, step, world) {
       const added = hasRace ? newWrites(mail, world) : [];
       if (added.length > 0) return { ...mail, writes: [...mail.writes, ...added] };
-      let { letters } = mail;
+      let { letters, sends } = mail;
       for (const event of step.events) {
         if (event.type !== "send" && event.type !== "deliver") continue;
         const message = event.data.message as ReplicaMessage;
+        if (message.type === "Downstream" && event.type === "send")
+          sends = [...sends, { id: event.message!, time: world.time }].slice(-MAX_SENDS);
         if (message.type !== "State") continue;
         if (event.type === "send" && links.includes(`${event.node}>${event.peer}`))
           letters = [...letters, { id: event.message!, sent: message.payloads, merge: null }].slice(
@@ -233,10 +239,10 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
           letters = letters.map((one) => (one.id === event.message ? { ...one, merge } : one));
         }
       }
-      return letters === mail.letters ? mail : { ...mail, letters };
+      return letters === mail.letters && sends === mail.sends ? mail : { ...mail, letters, sends };
     },
     read: () => [],
-    figure({ writes, letters, requests, unwanted, hasRead }, world): Illustration<Party> {
+    figure({ writes, letters, sends, requests, unwanted, hasRead }, world): Illustration<Party> {
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
@@ -265,6 +271,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
         facts: {
           replicas,
           letters: opened,
+          sends,
           isOpBased: world.settings.parameters[SPREAD] === OP_BASED,
           isReturnTrip: ids === PAIR && links.includes("n1>n2"),
           race: hasRace ? { writes, delay: numberOf(world.settings.parameters["delay"]) } : null,

@@ -124,7 +124,7 @@ function Card({ writer, isOnTarget, onMerge }: CardProps) {
                   size={15}
                 />
                 {Array.from({ length: COPIES[writer][i]! }, (_, k) => (
-                  <Emblem key={k} name="red-heart" x={10 + 20 * k} size={20} />
+                  <Emblem key={k} name="red-heart" x={8 + 18 * k} size={18} />
                 ))}
               </At>
             ))}

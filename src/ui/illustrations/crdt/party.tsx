@@ -141,30 +141,23 @@ function Beam({ message, route: { a, from, to }, corner: [x, y] }: BeamProps) {
   const tip = along(from, to, message.from === a ? progress : 1 - progress);
   const hue = hueOfReplica(message.from);
   return (
-    <>
-      <path
-        d={`M${x} ${y - 40} L${tip.join(" ")} L${x} ${y} Z`}
-        fillOpacity={0.3}
-        style={{ fill: color(hue), stroke: color(hue) }}
-      />
-      {message.fate === "arrived" && (
-        <At x={tip[0]} y={tip[1]}>
-          <Envelope size={26} hue={hue} />
-        </At>
-      )}
-    </>
+    <path
+      d={`M${x} ${y - 40} L${tip.join(" ")} L${x} ${y} Z`}
+      fillOpacity={0.3}
+      style={{ fill: color(hue), stroke: color(hue) }}
+    />
   );
 }
 
 function Exchange({
-  facts: { replicas, letters, isOpBased, isReturnTrip, race },
+  facts: { replicas, letters, sends, isOpBased, isReturnTrip, race },
   width,
   height,
   time,
   messages,
   deciding: player,
 }: PictureProps<Party>) {
-  const { isForChild, isCut, you } = useEnvironment();
+  const { isForChild, isChallenge = false, isCut, isPlanning, you } = useEnvironment();
   // A learner who is cut off can't see the other board between decisions either.
   const deciding = replicaOf(player ?? (isCut("n2", "n1") ? you : null));
   const { isWide, isPair, board, tops, sheet, person } = layoutOf(
@@ -227,7 +220,7 @@ function Exchange({
         .replace(/^n\d:\d+: assign title /, "")
         .replace(/^n\d:\d+: insert story (\w+).*/, "type $1"),
     }));
-  const operations = isOpBased && isPair ? operationsIn(shown) : [];
+  const operations = isOpBased && isPair ? operationsIn(shown, isChallenge) : [];
   // With three replicas, an operation between the top two is labeled where the sign would go.
   const isGapUsed =
     operations.length > 0 ||
@@ -268,7 +261,11 @@ function Exchange({
       )}
       {replicas.map(({ id, copy, held }, i) => (
         <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
-          <Board id={id} {...board} legs={isPair ? 0.71 * height - edge(i, 0, 1)[1] : 0}>
+          <Board
+            id={id}
+            {...board}
+            legs={isPair && !isPlanning ? 0.71 * height - edge(i, 0, 1)[1] : 0}
+          >
             {deciding !== null && deciding !== id ? (
               <Mark kind="unknown" y={inside.height / 2} size={40} />
             ) : (
@@ -349,6 +346,7 @@ function Exchange({
       <At x={width / 2} y={sheet.y}>
         <Operations
           operations={operations}
+          sends={sends}
           width={width - 2 * board.width - (isWide ? 40 : 12)}
           row={inside.height / 4}
         />
@@ -423,6 +421,13 @@ function Exchange({
             />
           </g>
         ))}
+      {route && opened?.message.fate === "arrived" && (
+        <At x={(route.from[0] + route.to[0]) / 2} y={(route.from[1] + route.to[1]) / 2}>
+          <g pointerEvents="none">
+            <Envelope size={26} hue={hueOfReplica(opened.message.from)} />
+          </g>
+        </At>
+      )}
       {SYNCS.map((sync, i) => (
         <At
           key={sync.name}

@@ -1,4 +1,5 @@
 /** The latest operations between two replicas, oldest first, so that a lost message or a repeat stays visible. */
+import type { Party } from "../../../../protocols/crdt/party.ts";
 import {
   Arrow,
   At,
@@ -12,21 +13,31 @@ import { hueOfReplica } from "./Contents.tsx";
 
 const MAX_ROWS = 4;
 
-/** Returns the messages worth listing. An acknowledgment matters only if it's lost. */
-export const operationsIn = (messages: readonly Traveler[]): readonly Traveler[] =>
+/** Returns the messages worth listing. An acknowledgment matters only if it's lost. In the final challenge, a blocked update gives way to its next attempt. */
+export const operationsIn = (
+  messages: readonly Traveler[],
+  isChallenge: boolean,
+): readonly Traveler[] =>
   messages
     .filter(({ from, to }) => [from, to].every((id) => id === "n1" || id === "n2"))
     .filter(({ fate, label }) => fate === "lost" || (fate === "arrived" && label !== "ack"))
+    .filter(
+      ({ from, fate, label }, i, all) =>
+        !isChallenge ||
+        fate !== "lost" ||
+        !all.slice(i + 1).some((one) => one.from === from && one.label === label),
+    )
     .slice(-MAX_ROWS);
 
 interface OperationsProps {
   readonly operations: readonly Traveler[];
+  readonly sends: Party["sends"];
   readonly width: number;
   readonly row: number;
 }
 
 /** Draws one arrow per message. The origin is the top center. */
-export function Operations({ operations, width, row }: OperationsProps) {
+export function Operations({ operations, sends, width, row }: OperationsProps) {
   const { isChallenge = false } = useEnvironment();
   return operations.map(({ id, from, fate, label }, i) => {
     const end = ((from === "n1" ? 1 : -1) * width) / 2;
@@ -34,6 +45,8 @@ export function Operations({ operations, width, row }: OperationsProps) {
     const hue = isLost ? "bad" : hueOfReplica(from);
     // In the final challenge, only the cut stops a message.
     const isBlocked = isLost && isChallenge;
+    const sent = isChallenge && sends.find((one) => one.id === id);
+    const prefix = isBlocked ? "Blocked" : sent && `${(sent.time / 1e6).toFixed(1)} s`;
     return (
       <At key={id} y={(i + 0.5) * row}>
         <Arrow from={[-end, 0]} to={[isLost ? 0.8 * end : end, 0]} hue={hue} isDashed={isLost} />
@@ -43,7 +56,7 @@ export function Operations({ operations, width, row }: OperationsProps) {
           </Explained>
         )}
         <Chip
-          text={isBlocked && width > 150 ? `Blocked: ${label}` : label}
+          text={prefix && width > 150 ? `${prefix}: ${label}` : label}
           hue={hue}
           size={width > 150 && !isBlocked ? 16 : 13}
         />
