@@ -42,6 +42,8 @@ function Picture({
     ([a], [b]) => Math.abs(b - liar) - Math.abs(a - liar),
   );
   const tilt = outcome ? TILTS[outcome] : 0;
+  const [first] = lieutenants;
+  const tally = first?.obeys && first.votes.map(({ plan }) => WORDS[plan ?? "retreat"]).join(", ");
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
@@ -143,6 +145,14 @@ function Picture({
             : { y: height / 2 - 6, shift: 8 })}
           text="My coffee!"
           size={scale < 1 ? 13 : 17}
+        />
+      )}
+      {first && tally && !first.isTraitor && (
+        <Chip
+          x={width / 2}
+          y={scale < 1 ? 15 : 22}
+          text={`${first.id}’s votes: ${tally}`}
+          size={scale < 1 ? 13 : 16}
         />
       )}
       <Text x={width / 2} y={height - 14} text="Attack means climb, and retreat means dive." />
