@@ -25,6 +25,17 @@ test("Carol's third offer pays Alice back, and her fourth is optimistic", () => 
   });
 });
 
+test("once Carol picks Bob, no upload from her to a choked neighbor is shown", () => {
+  const uploadsAt = (seconds: number) => {
+    const run = play(scenario, "seed 20; at 3.2s cut p3-p4", seconds);
+    const { uploads, ledger } = (figureOf(run, "favors") as Illustration<Room>).facts;
+    expect(ledger?.offer).toMatchObject({ to: "p2", why: "gave most" });
+    return uploads.filter(({ from }) => from === "p3").map(({ to }) => to);
+  };
+  expect(uploadsAt(4.92)).toEqual([]);
+  expect(uploadsAt(5.4)).toEqual(["p2"]);
+});
+
 test.each([
   ["3-in-order", [1, 1, 2, 2, 3, 3, 4, 4]],
   ["3-rarest-first", [1, 2, 3, 4, 5, 6, 7, 8]],

@@ -150,11 +150,15 @@ function roomMetric(
       const peer = node && contextOf<SwarmNode>(node);
       const ledger =
         owner && peer ? { owner, givers: peer.givers, offer, count: peer.unchokes } : null;
+      // The owner's last chunk is still landing when it makes a new offer, and would seem to go to a choked neighbor.
+      const uploads = uploadsIn(world).filter(
+        ({ from, to }) => !offer || from !== owner || to === offer.to,
+      );
       return {
         type: "illustration",
         name: "peer-to-peer/room",
         title,
-        facts: { focus, size, kickoff, desks, uploads: uploadsIn(world), ledger, served },
+        facts: { focus, size, kickoff, desks, uploads, ledger, served },
       };
     },
   });
