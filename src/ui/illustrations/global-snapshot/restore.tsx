@@ -92,18 +92,21 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
         opacity={0.7}
         fill={SCENERY.grass}
       />
-      <ExampleTag x={width / 2} y={isNarrow ? 12 : 16} size={13} />
+      <ExampleTag x={0.67 * width} y={isNarrow ? 12 : 16} size={13} />
       {pipes.map((ends, i) => (
         <Pipe key={i} {...ends} inlet={IDLE} radius={radius} isCut={false} />
       ))}
       {banks.map(({ id, balance, saved }, i) => {
         const isRestored = restored.includes(id);
+        const [x, y] = layout.photos[i]!;
+        // A photo that hangs under its bank moves down to make room for its button.
+        const drop = y < height / 2 ? 18 : 0;
         return (
           <g key={id}>
             <At x={layout.banks[i]![0]} y={layout.banks[i]![1]}>
               <Bank id={id} balance={isRestored ? saved : balance} {...{ scale, isRestored }} />
             </At>
-            <At x={layout.photos[i]![0]} y={layout.photos[i]![1]}>
+            <At x={x} y={y + drop}>
               <Pressable
                 label={`${isRestored ? "Undo restoring" : "Restore"} ${nameOf(id)}`}
                 onPress={() =>
@@ -116,7 +119,7 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
                   isHidden={false}
                 />
                 <Chip
-                  y={isNarrow ? -22 : -38}
+                  y={isNarrow ? -38 : -51}
                   text={isRestored ? "undo" : "restore"}
                   hue={isRestored ? "gray" : "blue"}
                   look={isRestored ? "soft" : "solid"}
