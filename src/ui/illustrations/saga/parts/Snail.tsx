@@ -14,7 +14,7 @@ interface SnailProps {
 export function Snail({ from, to, size, hasLabel }: SnailProps) {
   const dial = useEnvironment().dialFor("snail");
   if (!dial) return null;
-  const at = (option: number): Point => along(from, to, 0.82 - 0.2 * option);
+  const at = (option: number): Point => along(from, to, 0.62 - 0.15 * option);
   const [x, y] = at(dial.value);
   return (
     <>
