@@ -286,7 +286,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 x={width > 500 ? right + (i === 1 ? 46 : 66) : right + 20}
                 y={row(i) - 8}
               >
-                <Bin photos={facts.lost.slice(0, 2)} size={width > 500 ? 70 : 28} />
+                {/* The middle bin has to fit between its album and the outer cable. */}
+                <Bin photos={facts.lost.slice(0, 2)} size={width <= 500 ? 28 : i === 1 ? 50 : 70} />
               </At>
             ),
         )}

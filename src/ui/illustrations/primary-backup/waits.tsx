@@ -57,7 +57,10 @@ const arrivalsOf = ({ hops, client }: Write) =>
 function Picture({ facts: writes, width, height, time }: PictureProps<readonly Write[]>) {
   const { isForChild, dialFor } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 200];
-  const { margin, title, bar, shelf, photo: side, size } = isWide ? WIDE : NARROW;
+  const layout = isWide ? WIDE : NARROW;
+  const { margin, title, bar, photo: side, size } = layout;
+  // On a phone, the toy has room to hang its photos clear of the confirmation's arrow.
+  const shelf = layout.shelf + (!isWide && !isTall && height > 130 ? 18 : 0);
   const last = writes.at(-1);
   // Only a primary that waits for a backup sends its update as soon as the request arrives.
   const dial = last?.mode === "semi-synchronous" ? dialFor("set delay") : null;
@@ -126,9 +129,9 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to, arrived }, j) => (
               <path
                 key={to}
-                d={`M${xOf(arrived)} ${bar} L${places[j]} ${shelf - side / 2}`}
+                d={`M${xOf(arrived)} ${bar} v${0.7 * size} L${places[j]} ${low}`}
                 strokeWidth={2}
-                style={{ stroke: FAINT }}
+                style={{ fill: "none", stroke: color(j === 0 ? "orange" : "blue") }}
               />
             ))}
             {safe > waited && (
@@ -168,11 +171,11 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to }, j) => (
               <At key={to} x={places[j]!} y={shelf}>
                 <Photo photo={photo} size={side} />
-                <At x={-side / 2 + 3} y={-side / 2 + (isWide ? 0 : 8)}>
+                <At x={-side / 2 + 3} y={-side / 2 + (isWide ? 11 : 8)}>
                   {isForChild ? (
                     <Head id={to} size={0.5 * side} />
                   ) : (
-                    <Explained as="Copy: placed at the time that this server got the photo">
+                    <Explained as="Copy: its line points to when this server got the photo">
                       <Chip
                         text={to}
                         hue={j === 0 ? "orange" : "blue"}
