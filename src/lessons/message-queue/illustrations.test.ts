@@ -97,7 +97,9 @@ test.each([
     .map((at) => `at ${at}s client p1 send job; at ${at}s client p2 send job`)
     .join("; ");
   const script = `seed 4; set capacity ${capacity}; latency all 100ms; set workload off; ${burst}`;
-  expect(figureOf(play(scenario, script, 10), "pressure")).toMatchObject({ facts: { rejections } });
+  expect(figureOf(play(scenario, script, 10), "pressure")).toMatchObject({
+    facts: { rejections, peak: capacity, length: 0 },
+  });
 });
 
 test.each([

@@ -6,6 +6,8 @@ import type { logEvents } from "./text.ts";
 
 interface Tally {
   readonly rejections: number;
+  /** The most jobs that the queue has held at once. */
+  readonly peak: number;
   /** The longest time from the broker accepting a job to a worker finishing it. */
   readonly longestWait: Micros;
 }
@@ -17,6 +19,7 @@ export interface Pressure extends Tally {
 }
 
 interface History extends Tally {
+  readonly held: number;
   readonly accepted: readonly { readonly job: string; readonly time: Micros }[];
 }
 
@@ -26,11 +29,13 @@ const { defineMetric } = defineChecks<typeof logEvents>();
 export const pressure = defineMetric<History>({
   id: "pressure",
   current: true,
-  start: () => ({ accepted: [], rejections: 0, longestWait: 0 }),
+  start: () => ({ accepted: [], held: 0, peak: 0, rejections: 0, longestWait: 0 }),
   on: {
     log: {
       accepted: (state, { job }, { time }) => ({
         ...state,
+        held: state.held + 1,
+        peak: Math.max(state.peak, state.held + 1),
         accepted: [...state.accepted, { job, time }].slice(-MAX_ACCEPTED),
       }),
       rejected: (state) => ({ ...state, rejections: state.rejections + 1 }),
@@ -38,17 +43,17 @@ export const pressure = defineMetric<History>({
         const since = state.accepted.find((one) => one.job === job)?.time ?? time;
         return { ...state, longestWait: Math.max(state.longestWait, time - since) };
       },
-      // A new state makes the page redraw the shorter queue.
-      deleted: (state) => ({ ...state }),
+      deleted: (state) => ({ ...state, held: state.held - 1 }),
     },
   },
   read: () => [],
-  figure: ({ rejections, longestWait }, world): Illustration<Pressure> => ({
+  figure: ({ rejections, peak, longestWait }, world): Illustration<Pressure> => ({
     type: "illustration",
     name: "message-queue/limit",
     title: "How long should the queue be?",
     facts: {
       rejections,
+      peak,
       longestWait,
       length: queueOf(world).length,
       capacity: capacityOf(world.settings),

@@ -7,10 +7,10 @@ import {
   color,
   EDGE,
   ExampleTag,
-  Mark,
   Person,
   SCENERY,
   Scenery,
+  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -83,6 +83,21 @@ function Seat() {
   );
 }
 
+function Checkbox({ isOn, size }: { readonly isOn: boolean; readonly size: number }) {
+  return (
+    <At scale={size / 24}>
+      <path
+        d="M-12 -12 h24 v24 h-24 Z"
+        strokeWidth={2}
+        style={{ fill: isOn ? color("blue") : SURFACE, stroke: EDGE }}
+      />
+      {isOn && (
+        <path d="M-6 0 l4 5 l8 -10" strokeWidth={3} style={{ fill: "none", stroke: SURFACE }} />
+      )}
+    </At>
+  );
+}
+
 function verdictOf(arrivals: readonly Arrival[]): string {
   if (isFair(arrivals)) return "Idempotent! One per seat.";
   return arrivals[1]!.isInside ? "Two people, one seat!" : "A paid seat is empty!";
@@ -139,7 +154,12 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         );
       })}
-      <Text x={width / 2} y={street + 0.8 * font} text="Print in each ticket’s code:" size={font} />
+      <Text
+        x={width / 2}
+        y={street + 0.8 * font}
+        text="Print in each code (check any):"
+        size={font}
+      />
       {FIELDS.map((field, i) => {
         const isOn = chosen.includes(field);
         const next = isOn ? chosen.filter((one) => one !== field) : [...chosen, field];
@@ -152,8 +172,7 @@ function Picture({ width, height }: PictureProps<null>) {
               onPress={() => setChosen(next)}
             >
               <At x={1.5 * font - pitch / 2}>
-                <circle r={0.6 * font} strokeWidth={2} style={{ fill: "none", stroke: EDGE }} />
-                {isOn && <Mark kind="check" size={1.4 * font} />}
+                <Checkbox isOn={isOn} size={1.3 * font} />
               </At>
               <Text x={0.8 * font} text={field} size={font + 1} />
             </Button>

@@ -23,6 +23,12 @@ import { Robot } from "./parts/Staff.tsx";
 const SLOTS = 13;
 /** In the rush, an accepted job should finish within this many µs. */
 const MAX_WAIT = 2e6;
+/** Where the toy's three workers stand. */
+const CREW = [
+  [0, -42],
+  [-17, 0],
+  [17, 0],
+] as const;
 
 function goalOf({ isRush, rejections, longestWait }: Pressure) {
   return isRush
@@ -69,8 +75,8 @@ function TurnedAway({ count, size }: { readonly count: number; readonly size: nu
   return (
     <>
       <Text anchor="end" text={`“Try later” × ${count}`} hue="warning" size={size} />
-      {Array.from({ length: Math.min(count, size > 13 ? 9 : 4) }, (_, i) => (
-        <Head key={i} look={i + 2} x={-size * (9 + 1.9 * i)} size={1.5 * size} mood="worried" />
+      {Array.from({ length: Math.min(count, size > 13 ? 6 : 3) }, (_, i) => (
+        <Head key={i} look={i + 2} x={-size * (9 + 2.1 * i)} size={1.3 * size} mood="worried" />
       ))}
     </>
   );
@@ -88,9 +94,11 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
       <Scenery y={street} width={width} height={height - street} rx={10} fill={SCENERY.night} />
-      <At x={left / 2} y={belt} scale={zoom}>
-        <Robot face="up" />
-      </At>
+      {CREW.map(([x, y]) => (
+        <At key={x} x={left / 2 + x * zoom} y={belt + y * zoom} scale={0.56 * zoom}>
+          <Robot face="up" />
+        </At>
+      ))}
       <Text x={left} y={16} anchor="start" text={`Limit: ${facts.capacity} jobs`} size={size} />
       <At x={width - 12} y={16}>
         <TurnedAway count={facts.rejections} size={size} />
@@ -107,6 +115,11 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
       {Array.from({ length: facts.capacity }, (_, i) => (
         <At key={i} x={left + slot * (i + 0.5)} y={belt / 2 + 16}>
           <Slot size={slot} isFull={i < facts.length} />
+          {i >= facts.length && i < facts.peak && (
+            <g opacity={0.4}>
+              <Slot size={slot} isFull />
+            </g>
+          )}
         </At>
       ))}
       <path
