@@ -44,9 +44,9 @@ export function Clock({
   }
   if (skew !== 0 && isWide && body > 100)
     return (
-      <At x={26} y={11}>
+      <At x={26} y={14}>
         <Chip x={14} anchor="start" text={text} hue="bad" size={13} />
-        <Emblem name="alarm-clock" size={28} />
+        <Emblem name="alarm-clock" size={22} />
       </At>
     );
   return (
