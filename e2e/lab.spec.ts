@@ -21,7 +21,6 @@ test("entered from a scene, the lab has traffic, and an outage shows within seco
   await expect(lab.picture).toHaveCount(1);
   await lab.button("Lab").click();
   await expect(page).toHaveURL(/#\/cap\/lab$/);
-  await lab.button("Show network").click();
   await expect.poll(async () => (await lab.state()).playing).toBe(true);
   await lab.pause();
   expect(await lab.script()).toMatch(/^at \S+ set workload on$/m);
