@@ -22,7 +22,7 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   await expect(picture(page, "2.2")).toContainText("partition");
   await expect(picture(page, "2.2")).not.toContainText("stale");
   await expect(picture(page, "2.3")).toHaveCount(0);
-  await expect(picture(page, "1.2")).toContainText("Will they meet?");
+  await expect(picture(page, "1.2")).toContainText("Meet at Park!");
   // A step shows the canvas, or else close-ups in its place.
   for (const one of await pictures(page).all()) {
     const canvas = one.locator("[data-canvas] > svg", { hasText: "Alice" });
@@ -48,4 +48,11 @@ test("a handout shows each question's moment, and only the instructor's shows wh
   await expect(picture(page, "2.3")).toContainText("stale");
   await expect(picture(page, "3.4").locator("[data-illustration]")).toHaveCount(2);
   await expect(picture(page, "3.4")).toContainText("Zoo (stale)");
+});
+
+test("a handout's picture includes the board beside the canvas", async ({ page }) => {
+  await visit(page, "#/teach/handouts");
+  await page.getByRole("link", { name: scenesOf("clock-synchronization").title }).click();
+  await waitForPictures(page, "Handout");
+  await expect(pictures(page).first().locator("[data-board]")).toBeVisible();
 });
