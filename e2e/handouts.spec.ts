@@ -54,5 +54,5 @@ test("a handout's picture includes the board beside the canvas", async ({ page }
   await visit(page, "#/teach/handouts");
   await page.getByRole("link", { name: scenesOf("clock-synchronization").title }).click();
   await waitForPictures(page, "Handout");
-  await expect(pictures(page).first().locator("[data-board]")).toBeVisible();
+  await expect(picture(page, "1.1")).toContainText("wrong is each clock?");
 });
