@@ -1,5 +1,5 @@
 /** Pictures of examples, which take no facts from the run. */
-import { figureMetric, fixedPicture, type Illustration } from "#sdk";
+import { fixedPicture } from "#sdk";
 
 export interface Doors {
   /** The opening card shows the problem without the puzzle's guard and buttons. */
@@ -7,12 +7,7 @@ export interface Doors {
 }
 
 const doors = (id: string, facts: Doors) =>
-  figureMetric(id, (): Illustration<Doors> => ({
-    type: "illustration",
-    name: "api-gateway/doors",
-    title: "A theater with no gateway",
-    facts,
-  }));
+  fixedPicture(id, { name: "api-gateway/doors", title: "A theater with no gateway" }, facts);
 
 export const examples = [
   doors("unguarded", { hasGuard: false }),

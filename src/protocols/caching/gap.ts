@@ -1,18 +1,13 @@
 /** An example of a stampede with evenly spaced reads. The simulated cache never refreshes early. */
-import { figureMetric, type Illustration } from "#sdk";
+import { fixedPicture } from "#sdk";
 
 export interface Gap {
   /** Whether the learner can start the refill earlier. */
   readonly isMovable: boolean;
 }
 
-const gapMetric = (id: string, isMovable: boolean) =>
-  figureMetric(id, (): Illustration<Gap> => ({
-    type: "illustration",
-    name: "caching/gap",
-    title: "The gap between two copies",
-    facts: { isMovable },
-  }));
+const gapMetric = (id: string, facts: Gap) =>
+  fixedPicture(id, { name: "caching/gap", title: "The gap between two copies" }, facts);
 
-export const gap = gapMetric("gap", false);
-export const earlyRefresh = gapMetric("early-refresh", true);
+export const gap = gapMetric("gap", { isMovable: false });
+export const earlyRefresh = gapMetric("early-refresh", { isMovable: true });
