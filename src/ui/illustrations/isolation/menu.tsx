@@ -88,8 +88,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const verdict = isMixed ? "No one\nordered this!" : "Yum! Just\nas ordered.";
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
-      <Scenery y={0.62 * height} width={width} height={0.38 * height} fill={SCENERY.sand} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <Scenery y={0.62 * height} width={width} height={0.38 * height} fill={SCENERY.wood} />
       <ExampleTag x={width / 2} y={18} size={13} />
       <Cheer when={isMixed} />
       {ORDERS.map(({ id, words }, side) => {

@@ -41,7 +41,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const latest = Math.max(...tickets.map(({ number }) => number));
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Cheer when={tickets[1]!.state === "aborted"} />
       {tickets.map(({ number, state }, side) => {
         const id = DOCTORS[side]!;
@@ -52,7 +52,7 @@ function Picture({ width, height }: PictureProps<null>) {
               y={2.8 * size}
               width={width}
               height={0.26 * height - 2.8 * size}
-              fill={SCENERY.sand}
+              fill={SCENERY.wood}
             />
             <Person
               id={id.toLowerCase()}
@@ -98,7 +98,7 @@ function Picture({ width, height }: PictureProps<null>) {
             <Text
               x={0.79 * width}
               y={-size}
-              text={`${id}’s row: ${state === "off" ? "off" : "on"}`}
+              text={`${id}: ${state === "off" ? "off" : "on"} call`}
               size={1.1 * size}
             />
             <Chip
