@@ -1,4 +1,4 @@
-/** Records one client's way through an outage: its breaker's states, and what each of its shoppers got. */
+/** Records an outage as one client sees it: its breaker's states, and the result of each request. */
 import { defineChecks, type Illustration, type Micros, type Request, type Response } from "#sdk";
 import { callersIn, serverIn } from "./selectors.ts";
 import { REJECTED, type CallerConfig } from "./state.ts";

@@ -27,7 +27,7 @@ const DOORS = [
 const [MIDDLE, FLOOR] = [122, 224];
 /** The wall's position, as a fraction of the width. */
 const WALL = 0.4;
-/** The guard's posts, with each one's button and what comes of it. */
+/** The places where the guard can stand, each with its button and its outcome. */
 const POSTS = [
   { post: "tickets", label: "Guard\ntickets", result: "bot floods films through the other door." },
   { post: "films", label: "Guard\nfilms", result: "eve slips in through the other door." },

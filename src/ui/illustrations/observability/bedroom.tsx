@@ -1,4 +1,4 @@
-/** The on-call engineer's bedroom, where a screen shows the metric and the pager ends the night. */
+/** The on-call engineer's bedroom, where a screen shows the metric and the pager goes off. */
 import type { Bedroom } from "../../../protocols/observability/rooms.ts";
 import {
   At,

@@ -1,4 +1,4 @@
-/** One of two timelines that are being compared, with a bar for each ballot and the jar that comes of them. */
+/** One of two timelines that are being compared, with a bar for each ballot and a jar for the chosen value. */
 import type { Race } from "../../../protocols/paxos/race.ts";
 import {
   At,

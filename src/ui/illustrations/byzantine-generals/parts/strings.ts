@@ -2,7 +2,7 @@
 
 const TOLERATED = 2;
 
-/** Given each puppet's general, returns the general whose treason spoils the most puppets, and whether the method survives. */
+/** Returns the general who controls the most puppets, and whether the method tolerates that many traitors. */
 export function worstCaseOf(owners: readonly number[]) {
   const counts = [0, 1, 2].map((general) => owners.filter((owner) => owner === general).length);
   const spoiled = Math.max(...counts);

@@ -1,4 +1,4 @@
-/** The snapshots of one afternoon, and what comes of sending the tellers home after each. */
+/** The snapshots of one afternoon, and what happens if the tellers go home after each one. */
 export interface Audit {
   readonly isBusy: readonly [boolean, boolean];
   readonly balances: readonly [number, number];

@@ -1,4 +1,4 @@
-/** The ID that travels around the ring, and the comparison that decides its fate. */
+/** The ID that travels around the ring, and the comparison that decides whether it's forwarded. */
 import type { Track } from "../../../../protocols/leader-election/pictures.ts";
 import { Chip, color, Emblem, SCENERY, Text, Token, useEnvironment } from "../../kit/index.ts";
 import { hueOfRank, mascotOf, rankIn } from "./members.ts";

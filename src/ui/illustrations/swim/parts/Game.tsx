@@ -233,7 +233,7 @@ export function Game({ under, markOf, ...props }: GameProps) {
           {facts.players.map(({ id, status }) => (
             <At
               key={id}
-              // The ducks at the ends keep to the corners, which the arrows don't use.
+              // The ducks at the ends stay in the corners, which the arrows don't use.
               x={
                 xOf(id) +
                 width *
