@@ -40,24 +40,22 @@ function RoundCard({ player, index }: Props & { readonly index: number }) {
     if (isWon) card.current!.closest("aside")!.scrollTo(0, 0);
   }, [isWon]);
   return (
-    <li ref={card} data-passed={passed} data-folded={!isCurrent && !isWon}>
+    <li ref={card} data-passed={passed}>
       <span className={styles.frame} aria-hidden="true">
         {photo ? <Print photo={photo} /> : <Emblem name={icon} />}
-        <b>{passed === undefined ? index + 1 : passed ? <Check /> : <X />}</b>
       </span>
-      <div>
-        <button
-          type="button"
-          aria-current={isCurrent ? "step" : undefined}
-          aria-label={`Round ${index + 1}: ${title}${spoken(passed)}`}
-          onClick={() => void player.show(index)}
-        >
-          {title}
-        </button>
-        <Checks player={player} round={index} />
-      </div>
+      <button
+        type="button"
+        aria-current={isCurrent ? "step" : undefined}
+        aria-label={`Round ${index + 1}: ${title}${spoken(passed)}`}
+        onClick={() => void player.show(index)}
+      >
+        <b>{passed === undefined ? index + 1 : passed ? <Check /> : <X />}</b>
+        {title}
+      </button>
       {/* A plan has to suit every round, so the learner sees what each one brings while making it. */}
       {(phase === "planning" || (isCurrent && !isWon)) && <p>{watch}</p>}
+      <Checks player={player} round={index} />
     </li>
   );
 }
