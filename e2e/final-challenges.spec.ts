@@ -113,7 +113,6 @@ test.describe("a move on the schedule", () => {
   /** Opens a challenge, and returns where the move's token is parked and where its earliest time is. */
   async function openSchedule(page: Page) {
     await page.goto("./#/two-phase-commit?scene=final");
-    // On a phone, the picture pushes the schedule down when it has loaded.
     await expect(page.locator("#stage [data-illustration]")).toBeVisible();
     const track = page.getByRole("group", { name: MOVE, exact: true });
     await track.scrollIntoViewIfNeeded();

@@ -150,6 +150,25 @@ test.describe("without the service worker", () => {
     await expect(page.locator("#stage").getByText("Loading…")).toBeVisible();
   });
 
+  for (const position of ["two-generals?scene=1.1", "two-phase-commit?scene=final"])
+    test(`on a phone, the text of ${position} doesn't move when its picture arrives`, async ({
+      page,
+    }) => {
+      let release = (): void => undefined;
+      const held = new Promise<void>((resolve) => (release = resolve));
+      await page.route("**/assets/illustration-kit-*.js", (route) =>
+        held.then(() => route.continue()),
+      );
+      await page.setViewportSize({ width: 390, height: 844 });
+      await page.goto(`./#/${position}`, { waitUntil: "commit" });
+      await expect(page.locator("#stage").getByText("Loading…")).toBeVisible();
+      const { text } = new Reader(page);
+      const before = (await text.boundingBox())!.y;
+      release();
+      await expect(page.locator("#stage [data-illustration]")).toBeVisible();
+      expect((await text.boundingBox())!.y).toBe(before);
+    });
+
   test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {
     await page.route("**/emblems/*", (route) => route.abort());
     await page.goto("./#/raft-replication");
