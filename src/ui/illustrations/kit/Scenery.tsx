@@ -1,4 +1,4 @@
-import { useId, type ReactNode, type SVGProps } from "react";
+import { memo, useId, type ReactNode, type SVGProps } from "react";
 import { SCENERY } from "./colors.ts";
 
 /** A texture: the size of its tile, the shapes on one tile, and their color. */
@@ -36,9 +36,10 @@ const TEXTURES: Readonly<Record<string, Texture>> = {
 
 /**
  * A large area of scenery, such as the sky, a wall, or a floor. It takes the attributes of a `rect`. Most `SCENERY`
- * colors get a faint texture and light from above, and any other fill stays plain.
+ * colors get a faint texture and light from above, and any other fill stays plain. It skips the renders of a picture
+ * that is playing, as long as its attributes stay the same.
  */
-export function Scenery({
+export const Scenery = memo(function Scenery({
   fill,
   ...box
 }: SVGProps<SVGRectElement> & { readonly fill: string }): ReactNode {
@@ -71,4 +72,4 @@ export function Scenery({
       <rect {...box} fill={`url(#${id}t)`} />
     </>
   );
-}
+});
