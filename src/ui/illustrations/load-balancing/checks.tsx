@@ -22,7 +22,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <Scenery width={0.19 * width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={0.19 * width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Panel
         x={xOf(1.22)}
         y={low}

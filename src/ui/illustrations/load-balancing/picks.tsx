@@ -53,7 +53,7 @@ function Picture({ width, height }: PictureProps<null>) {
   );
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width - 8} y={top / 2} anchor="end" size={13} />
       <At x={0.6 * top} y={0.55 * top}>
         <Usher size={0.8 * top} isBlindfolded={picks === 1} mood={isWon ? "happy" : "worried"} />

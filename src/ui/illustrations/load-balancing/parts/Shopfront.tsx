@@ -1,5 +1,5 @@
 /** The store's scenery: a tiled floor, and an awning for the door. */
-import { color, EDGE, SCENERY, Scenery, SURFACE, tint } from "../../kit/index.ts";
+import { color, EDGE, SCENERY, SURFACE, tint } from "../../kit/index.ts";
 
 /** Draws a checkered floor that fills the picture. The border is plain, so that the corners can be round. */
 export function Floor({ width, height }: { readonly width: number; readonly height: number }) {
@@ -13,7 +13,7 @@ export function Floor({ width, height }: { readonly width: number; readonly heig
   });
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <path d={tiles.join("")} opacity={0.35} style={{ fill: SCENERY.water }} />
     </>
   );
