@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { Rig } from "../../protocols/lamport-clocks/rig.ts";
+import type { Trails } from "../../protocols/lamport-clocks/trails.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -46,13 +47,15 @@ test.each(["eager", "sorted"])(
 );
 
 test.each([
-  ["seven", "5-smaller-but-later.txt", { node: "r", stamp: 7, isReceive: false }],
+  ["nine", "5-challenge.txt", { node: "r", stamp: 9, isReceive: false }],
   ["eight", "8-an-exercise.txt", { node: "p", stamp: 8, isReceive: true }],
 ])("the %s picture has a target that the run misses without the learner", (id, run, target) => {
   const winner = expect.objectContaining({ node: target.node, stamp: target.stamp });
   expect(figureOf(play(scenario, run, 2), id)).toMatchObject({
     facts: { target, stones: expect.not.arrayContaining([winner]) },
   });
+  const { facts } = figureOf(play(scenario, run, 2), id) as { facts: Trails };
+  expect(facts.stones.at(-1)).toMatchObject({ node: target.node, time: facts.target!.time });
 });
 
 test("only the total order has a place for Rosa’s concurrent event", () => {

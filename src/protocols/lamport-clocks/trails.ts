@@ -50,7 +50,7 @@ interface Topic {
   /** Whether the learner can pick an event to see its past and its future. */
   readonly isPickable?: true;
   /** An exercise asks for an event like this one. */
-  readonly target?: Pick<Stone, "node" | "stamp"> & { readonly isReceive: boolean };
+  readonly target?: Pick<Stone, "node" | "stamp" | "time"> & { readonly isReceive: boolean };
 }
 
 export interface Trails extends Omit<History, "delivered">, Topic {
@@ -186,13 +186,13 @@ export const trailPictures = [
   fixedPicture("sketch", { name: "lamport-clocks/sketch", title: "Give r a 2 and p a 4" }),
   trails("exam", EVENTS, 2, { labels: "letters" }),
   trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
-  trails("seven", "Can r get a 7?", 1.8, {
+  trails("nine", "Can r get a 9?", 1.95, {
     labels: "stamps",
-    target: { node: "r", stamp: 7, isReceive: false },
+    target: { node: "r", stamp: 9, isReceive: false, time: 1_850_000 },
   }),
   trails("eight", "Can p get an 8?", 2, {
     labels: "stamps",
     tracesPath: true,
-    target: { node: "p", stamp: 8, isReceive: true },
+    target: { node: "p", stamp: 8, isReceive: true, time: 1_900_000 },
   }),
 ];

@@ -23,7 +23,7 @@ import { Message } from "./parts/Message.tsx";
 import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
 import { relativesOf } from "./parts/relatives.ts";
-import { isOnTarget, remarkOn } from "./parts/remarks.ts";
+import { isOffTarget, isOnTarget, remarkOn } from "./parts/remarks.ts";
 import { letterOf, Signpost } from "./parts/Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
@@ -49,7 +49,8 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
     facts.labels === "secret" &&
     facts.stones.some(({ node, knowsSecret }) => knowsSecret && node === facts.people.at(-1)!.id);
   const isUpset =
-    own.some((stone) => isTooLow(stone, facts)) || (isLeaked && id === facts.people[0]!.id);
+    own.some((stone) => isTooLow(stone, facts) || isOffTarget(stone, facts)) ||
+    (isLeaked && id === facts.people[0]!.id);
   return (
     <At y={yOf(id)}>
       <Clickable
@@ -137,7 +138,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const { pointOf, radius, left, isLarge } = layOutTrails(props);
   const stone = facts.stones[index]!;
   const isWrong = isTooLow(stone, facts);
-  const hue = isWrong ? "bad" : hueFor(stone.node);
+  const hue = isWrong || isOffTarget(stone, facts) ? "bad" : hueFor(stone.node);
   const isConcurrent =
     focus !== null && relativesOf(facts.stones, focus).concurrent.includes(index);
   const isSend = facts.posts.some(({ send }) => send === index);

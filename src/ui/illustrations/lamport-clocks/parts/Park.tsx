@@ -3,8 +3,6 @@ import { color, Emblem, SCENERY, Scenery } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
-const TUFTS = 6;
-
 function Trail({
   id,
   start,
@@ -17,13 +15,8 @@ function Trail({
     { length: Math.floor((now - start) / stride) },
     (_, i) => `M${start + (i + 0.6) * stride} ${((i % 2) - 0.5) * 0.6 * stride} h${0.35 * stride}`,
   );
-  const tufts = Array.from({ length: TUFTS }, (_, i) => {
-    const x = start + ((end - start) * (i + 0.35)) / TUFTS;
-    return `M${x} ${i % 2 === 0 ? -half - 9 : half + 20} l-4 -7 m8 7 v-10 m4 10 l4 -7`;
-  });
   return (
     <g transform={`translate(0 ${yOf(id)})`}>
-      <path d={tufts.join(" ")} strokeWidth={2.5} style={{ stroke: SCENERY.hill }} />
       <path
         d={`M${start} ${-half} H${end} l18 ${half} l-18 ${half} H${start}`}
         strokeWidth={2.5}

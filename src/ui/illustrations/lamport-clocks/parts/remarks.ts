@@ -5,10 +5,17 @@ import type { Stone, Trails } from "../../../../protocols/lamport-clocks/trails.
 export const isOnTarget = ({ node, stamp, send }: Stone, { target }: Trails): boolean =>
   node === target?.node && stamp === target.stamp && (send !== null) === target.isReceive;
 
+/** Returns whether this is the event that an exercise is about, and the attempt missed its timestamp. */
+export const isOffTarget = ({ node, time }: Stone, facts: Trails): boolean =>
+  node === facts.target?.node &&
+  time === facts.target.time &&
+  !facts.stones.some((stone) => isOnTarget(stone, facts));
+
 /** Returns what an event's owner says about it, if anything. */
 export function remarkOn(stone: Stone, facts: Trails): string | null {
   const { labels, people, posts, stones } = facts;
-  if (isOnTarget(stone, facts)) return stone.send === null ? "“Jackpot!”" : "“High score!”";
+  if (isOnTarget(stone, facts)) return stone.send === null ? "“Cloud nine!”" : "“High score!”";
+  if (isOffTarget(stone, facts)) return `“I wanted ${facts.target!.stamp}!”`;
   if (stone !== stones.findLast(({ node }) => node === stone.node)) return null;
   if (labels === "clocks" && stone.node === people[0]!.id && stone.send !== null)
     return "“You read my mind!”";
