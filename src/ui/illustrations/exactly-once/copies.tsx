@@ -7,7 +7,6 @@ import {
   Head,
   Panel,
   SCENERY,
-  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -30,7 +29,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (count: number): number => width * (0.26 + 0.11 * count);
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
       {REQUESTS.map(({ text, isIdempotent }, i) => {
         const coins = 100 - 10 * (isIdempotent ? 1 : copies);

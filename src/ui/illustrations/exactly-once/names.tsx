@@ -1,5 +1,5 @@
 /** The three designs, how many times each can run a payment, and what people call it. */
-import { At, Chip, color, Envelope, Panel, SCENERY, Scenery, Text, tint } from "../kit/index.ts";
+import { At, Chip, color, Envelope, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Some books\nsay"];
@@ -35,7 +35,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (i: number): number => 12 + column * (i + 0.5);
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {HEADINGS.map((text, i) => (
         <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} weight={800} />
       ))}

@@ -122,8 +122,8 @@ function Picture({ width, height }: PictureProps<null>) {
   );
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
-      <Scenery y={ground} width={width} height={height - ground} rx={12} fill={SCENERY.wall} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={ground} width={width} height={height - ground} rx={12} fill={SCENERY.wood} />
       <Cheer when={DISASTERS.every((disaster) => found.includes(disaster))} />
       <Text x={left} y={top / 2} anchor="start" text="The bank’s writes, in order →" size={font} />
       <ExampleTag x={width - 8} y={top / 2 - 2} anchor="end" size={13} />

@@ -134,7 +134,7 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
   const size = { width: 0.3 * width, height: button };
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {isAtomic && (
         <At x={0.575 * width} y={floor - 4}>
           <Inbox emails={adder.emails} font={font} />

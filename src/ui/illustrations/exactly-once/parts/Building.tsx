@@ -268,12 +268,12 @@ export function Building({
       height={height + 4}
     >
       <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.stone }}>
-        <Scenery
+        <rect
           x={2}
           y={roof}
           width={width - 4}
           height={height - roof - 8}
-          fill={status === "crashed" ? SCENERY.metal : SCENERY.wall}
+          style={{ fill: status === "crashed" ? SCENERY.metal : SCENERY.wall }}
         />
         {columns.map((share) => (
           <rect
