@@ -155,7 +155,9 @@ export function Friends({
 }
 
 export function Mode({ facts: { mode } }: { readonly facts: Town }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isCut } = useEnvironment();
+  // A partition between Alice and her replica runs through this corner.
+  const isAliceCutOff = isCut("c1", "n1");
   return (
     <>
       <Chip
@@ -167,7 +169,9 @@ export function Mode({ facts: { mode } }: { readonly facts: Town }) {
         look="solid"
         size={19}
       />
-      <Text x={13} y={55} anchor="start" text={isForChild ? "" : RULES[mode]} size={15} />
+      {!isForChild && !isAliceCutOff && (
+        <Text x={13} y={55} anchor="start" text={RULES[mode]} size={15} />
+      )}
     </>
   );
 }

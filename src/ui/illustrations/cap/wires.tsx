@@ -35,10 +35,12 @@ const WIDE = { side: 180, level: 194, pitch: 92, arch: 168, floor: 336 };
 const NARROW = { side: 46, level: 212, pitch: 78, arch: 146, floor: 330 };
 
 function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
-  const { isCutEitherWay, isChallenge } = useEnvironment();
+  const { isCutEitherWay, isChallenge, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { side, level, pitch, arch, floor } = isWide ? WIDE : NARROW;
   const copies = facts.copies.slice(0, ENDS.length + MIDDLE.length);
+  const running = copies.filter(({ id }) => nodeOf(id)?.status !== "crashed");
+  const hasReach = isChallenge || running.length < copies.length;
   const at = (id: string): Point => {
     if (MIDDLE.includes(id)) return [width / 2, level + (MIDDLE.indexOf(id) - 1) * pitch];
     if (ENDS.includes(id)) return [id === "n1" ? side : width - side, level];
@@ -85,13 +87,13 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
       })}
       {copies.map((copy) => {
         const isEnd = ENDS.includes(copy.id);
-        const reach = copies.filter(
+        const reach = running.filter(
           ({ id }) => id === copy.id || !isCutEitherWay(copy.id, id),
         ).length;
         return (
           <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
             <Replica copy={copy} isWide={isWide && isEnd} isHidden={false} hasVersion={false} />
-            {isEnd && isChallenge && (
+            {isEnd && hasReach && running.includes(copy) && (
               <Explained as="Reach: the replicas that it can contact directly, counting itself">
                 <Chip
                   y={isWide ? 74 : 60}
