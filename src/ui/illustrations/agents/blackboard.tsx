@@ -103,7 +103,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
         }));
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <g aria-live="polite">
         <Chip x={width / 2} y={1.4 * font} {...verdictOf(desk)} look="solid" size={font + 1} />
       </g>

@@ -30,7 +30,7 @@ function remarkOn(saves: number, redone: number): string {
 }
 
 function Picture({ facts: dishes, width, height }: PictureProps<readonly string[]>) {
-  const [interval, chooseInterval] = useState(10);
+  const [interval, chooseInterval] = useState(20);
   const [font, pitch, second] = [
     width > 500 ? 20 : 13,
     (width - 40) / PER_ROW,
@@ -40,7 +40,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
   const isWon = saves + interval <= BUDGET;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width - 6} y={24} anchor="end" size={13} isStacked />
       <At x={0.12 * width} y={0.14 * height} scale={height / 370}>
         <Robot hue="orange" face={isWon ? "proud" : "glum"} />

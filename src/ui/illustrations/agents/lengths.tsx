@@ -7,7 +7,6 @@ import {
   Emblem,
   Person,
   SCENERY,
-  Scenery,
   Text,
   tint,
   type Drawing,
@@ -23,7 +22,7 @@ function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Len
   const isChecked = steps[0]!.chance > accuracy;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       <Chip
         x={14}
         y={0.11 * height}

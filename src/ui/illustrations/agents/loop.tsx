@@ -7,24 +7,28 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   EDGE,
   Emblem,
   ExampleTag,
+  FAINT,
   Panel,
   Person,
   SCENERY,
   Scenery,
+  SURFACE,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Robot } from "./parts/Agent.tsx";
 import { answerAfter, MAX_CALLS, resultsOf, TOOLS, type Tool } from "./parts/calls.ts";
 
-const WIDE = { font: 18, size: 104, middle: 142, desk: 282, model: 258, tool: 166, row: 72 };
+const WIDE = { font: 18, size: 104, middle: 134, desk: 282, model: 258, tool: 166, row: 72 };
 const NARROW = { font: 13, size: 56, middle: 94, desk: 202, model: 128, tool: 108, row: 50 };
 
-/** Draws the page that holds everything the model knows, from its top left corner. */
+/** Draws the page that holds everything the model knows, from its top left corner. It has a card for each call. */
 function Context({
   calls,
   width,
@@ -36,12 +40,10 @@ function Context({
   readonly height: number;
   readonly font: number;
 }) {
-  const line = (height - 6) / (MAX_CALLS + 2);
   const isWide = width > 500;
-  const lines = [
-    { tool: "Task", query: null, text: "Translate “ropa vieja.” List allergens.", isError: false },
-    ...resultsOf(calls),
-  ];
+  const results = resultsOf(calls);
+  const top = 2 * font + 2;
+  const [pitch, tall] = [(width - 6) / MAX_CALLS, height - top - 6];
   return (
     <>
       <rect
@@ -51,36 +53,59 @@ function Context({
         strokeWidth={2}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
+      <Text x={8} y={font + 1} anchor="start" text="Context" size={font} hue="gray" />
       <Text
-        x={10}
-        y={3 + line / 2}
+        x={5.6 * font}
+        y={font + 1}
         anchor="start"
-        text="Context: what the model reads"
+        text="Translate “ropa vieja.” List allergens."
         size={font}
-        hue="gray"
       />
-      {lines.map(({ tool, query, text, isError }, i) => {
-        const hue = isError ? "bad" : query ? "good" : undefined;
+      {Array.from({ length: MAX_CALLS }, (_, i) => {
+        const result = results[i];
         return (
-          <At key={i} y={3 + line * (i + 1.5)}>
-            <Text
-              x={10}
-              anchor="start"
-              text={isWide && query ? `${tool}(${query})` : tool}
-              size={font}
-              hue={query ? "purple" : undefined}
+          <At key={i} x={3 + pitch * (i + 0.5)} y={top}>
+            <rect
+              x={3 - pitch / 2}
+              width={pitch - 6}
+              height={tall}
+              rx={8}
+              strokeWidth={2}
+              strokeDasharray={result ? undefined : "6 6"}
+              style={{
+                fill: result ? tint(result.isError ? "bad" : "good", 0.15) : "none",
+                stroke: result ? color(result.isError ? "bad" : "good") : FAINT,
+              }}
             />
-            <Text
-              x={(isWide && query ? 14 : isWide ? 3.6 : 6.6) * font}
-              anchor="start"
-              text={isWide && query ? `→ ${text}` : text}
-              size={font}
-              hue={hue}
-              weight={500}
-            />
+            {result ? (
+              <>
+                <Emblem name={result.emblem} y={0.3 * tall} size={0.48 * tall} />
+                <Text y={0.76 * tall} text={result.text} size={isWide ? 16 : 13} />
+              </>
+            ) : (
+              <Text y={tall / 2} text={`result ${i + 1}`} hue="gray" size={font} weight={500} />
+            )}
           </At>
         );
       })}
+    </>
+  );
+}
+
+/** Draws the dish as the model described it, or a mystery until the model answers. */
+function Dish({ answer }: { readonly answer: ReturnType<typeof answerAfter> | null }) {
+  return (
+    <>
+      {[50, 39].map((r) => (
+        <circle key={r} r={r} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+      ))}
+      <Emblem
+        name={answer ? (answer.hasName ? "pot-of-food" : "running-shoe") : "red-question-mark"}
+        size={60}
+      />
+      {answer && (
+        <Emblem name={answer.hasWarning ? "peanuts" : "ambulance"} x={42} y={28} size={44} />
+      )}
     </>
   );
 }
@@ -97,6 +122,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [near, far] = [model + size / 2, shelf - tool / 2 - 8];
   const [hub, gap] = [(near + far) / 2, 0.24 * size];
   const verdict = answer?.isRight ? "good" : "bad";
+  const ending = answer?.isRight ? "proud" : "glum";
   const action = answer ? "Start over" : "Answer";
   function finish(): void {
     if (hasAnswered) setCalls([]);
@@ -118,7 +144,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <At x={model} y={middle} scale={size / 80}>
         <Robot
           hue="orange"
-          face={answer ? "proud" : latest?.isError ? "puzzled" : latest ? "busy" : "idle"}
+          face={answer ? ending : latest?.isError ? "puzzled" : latest ? "busy" : "idle"}
         />
       </At>
       <Text
@@ -127,38 +153,29 @@ function Picture({ width, height }: PictureProps<null>) {
         text={isWide ? "Model (you)" : "Model"}
         size={font}
       />
-      <At opacity={answer ? 0.3 : 1}>
-        <Arrow
-          from={[near, middle - gap]}
-          to={[far, middle - gap]}
-          bend={gap}
-          hue="purple"
-          width={isWide ? 5 : 3}
-        />
-        <Arrow
-          from={[far, middle + gap]}
-          to={[near, middle + gap]}
-          bend={gap}
-          hue={latest?.isError ? "bad" : "good"}
-          width={isWide ? 5 : 3}
-        />
-        <Text x={hub} y={middle - 2 * gap - font} text="1. Call a tool" hue="purple" size={font} />
-        <Text
-          x={hub}
-          y={middle + 2 * gap + font}
-          text={isWide ? "2. Read the result" : "2. Read result"}
-          hue="good"
-          size={font}
-        />
-        <Text x={hub} y={middle} text="3. Repeat" size={font} />
+      {!answer && (
+        <>
+          <Arrow
+            from={[near, middle - gap]}
+            to={[far, middle - gap]}
+            bend={gap}
+            hue="purple"
+            width={isWide ? 5 : 3}
+          />
+          <Arrow
+            from={[far, middle + gap]}
+            to={[near, middle + gap]}
+            bend={gap}
+            hue={latest?.isError ? "bad" : "good"}
+            width={isWide ? 5 : 3}
+          />
+          <Text x={hub} y={middle - 2 * gap - font} text="tool call" hue="purple" size={font} />
+          <Text x={hub} y={middle + 2 * gap + font} text="result" hue="good" size={font} />
+        </>
+      )}
+      <At x={hub} y={middle} scale={size / (answer ? 80 : 140)}>
+        <Dish answer={answer} />
       </At>
-      <Text
-        x={shelf}
-        y={middle - 1.5 * row - (isWide ? 12 : 6)}
-        text={`Calls left: ${left}`}
-        hue={left === 0 ? "bad" : undefined}
-        size={font}
-      />
       {TOOLS.map(({ name, emblem }, i) => {
         const face = (
           <>

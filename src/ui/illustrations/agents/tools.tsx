@@ -35,7 +35,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [font, size, reach] = [width > 500 ? 21 : 13, width / 5.4, 0.1 * width];
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width / 2} y={height - 22} size={13} />
       <At y={0.58 * height}>
         <Person id="c1" x={0.11 * width} size={size} mood="happy" />

@@ -4,7 +4,7 @@ import type { Dish } from "../../../protocols/agents/menu.ts";
 import { Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { At, Bubble, Chip, Emblem, ExampleTag, Mark, Panel } from "../kit/index.ts";
-import { Person, SCENERY, Scenery, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Person, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Robot } from "./parts/Agent.tsx";
 import { isOutvoted, TEAM_SIZE, TRANSLATORS, type Translator } from "./parts/teams.ts";
 
@@ -29,7 +29,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
     );
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       <ExampleTag x={8} y={top / 2} anchor="start" size={13} />
       {dishes.map(({ emblem }, i) => (
         <At key={emblem} x={xOf(i)}>

@@ -11,24 +11,23 @@ export type Tool = (typeof TOOLS)[number]["name"];
 
 export interface Result {
   readonly tool: Tool;
-  /** What the model asked the tool about. */
-  readonly query: string;
+  readonly emblem: string;
   readonly text: string;
   readonly isError: boolean;
 }
 
-const FINDINGS: Readonly<Record<Tool, string>> = {
-  Dictionary: "“Ropa vieja” is beef stew.",
-  Pantry: "The house sauce has peanuts.",
-  Recipes: "It’s made with the house sauce.",
+const FINDINGS = {
+  Dictionary: { emblem: "pot-of-food", text: "It means\nbeef stew." },
+  Pantry: { emblem: "peanuts", text: "Peanuts in\nthe sauce!" },
+  Recipes: { emblem: "jar", text: "Add a jar\nof sauce." },
 };
+const ERROR = { emblem: "person-shrugging", text: "Error:\nwhich jar?" };
 
 /** Returns each call's result. The model can't ask the pantry about a jar until a recipe has named one. */
 export const resultsOf = (calls: readonly Tool[]): Result[] =>
   calls.map((tool, i) => {
     const isError = tool === "Pantry" && !calls.slice(0, i).includes("Recipes");
-    const query = isError ? "?" : tool === "Pantry" ? "“house sauce”" : "“ropa vieja”";
-    return { tool, query, text: isError ? "Error. Which ingredient?" : FINDINGS[tool], isError };
+    return { tool, isError, ...(isError ? ERROR : FINDINGS[tool]) };
   });
 
 /** Returns what the model writes on the menu, and what Alice says about it. The model guesses whatever it didn't look up. */
@@ -43,6 +42,8 @@ export function answerAfter(calls: readonly Tool[]) {
       : hasWarning
         ? "Perfect. Print it!"
         : "Did you check every jar?",
+    hasName,
+    hasWarning,
     isRight: hasName && hasWarning,
   };
 }
