@@ -10,7 +10,6 @@ import {
   Handle,
   Panel,
   SCENERY,
-  Scenery,
   shade,
   SURFACE,
   Text,
@@ -103,7 +102,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const step = (panel.height - skyline) / 5.4;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {trips.map(({ writes: times, clash }, i) => {
         const age = clash === null ? Infinity : time - clash;
         return (

@@ -57,7 +57,9 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
         ? isForChild
           ? " (boss)"
           : " (home)"
-        : "";
+        : isForChild
+          ? ""
+          : " (leader)";
   return (
     <>
       <Clickable subject={{ type: "node", id }} x={-65} y={-70} width={130} height={118}>
