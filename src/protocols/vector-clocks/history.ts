@@ -33,7 +33,15 @@ export interface History extends Omit<Events, "delivered"> {
   readonly people: readonly NodeId[];
   readonly until: Micros;
   /** What the picture explains. A `quiz` shows letters in place of the vectors. */
-  readonly topic: "clocks" | "merge" | "compare" | "past" | "lamport" | "quiz" | "answers";
+  readonly topic:
+    | "clocks"
+    | "merge"
+    | "compare"
+    | "past"
+    | "excuse"
+    | "lamport"
+    | "quiz"
+    | "answers";
 }
 
 const [PEOPLE, MAX_MOMENTS] = [3, 20];
@@ -95,6 +103,7 @@ export const historyPictures = [
   history("long-compare", COMPARE, 3.25, "compare"),
   history("one-counter", "What if everyone had just one counter?", 1.7, "lamport"),
   history("past", PAST, 1.7, "past"),
+  history("excuse", "What does r know?", 2.25, "excuse"),
   history("quiz", "Dots are events, and arrows are messages", 1.7, "quiz"),
   history("solution", "Which events know about a?", 1.7, "answers"),
 ];

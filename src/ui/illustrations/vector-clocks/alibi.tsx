@@ -66,7 +66,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
   const isSolved = facts.every(({ vector, sign }) => signOf(mine, vector) === sign);
   return (
     <>
-      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wood} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.22 * width} y={floor}>

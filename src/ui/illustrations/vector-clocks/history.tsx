@@ -22,6 +22,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Caption } from "./parts/Caption.tsx";
+import { excuseOf } from "./parts/excuse.ts";
 import { Items } from "./parts/Groceries.tsx";
 import { formatVector, hasNews, hueFor, signOf, Stamp } from "./parts/Vectors.tsx";
 import { countersOf, focusOf, pairOf, trioOf, Workbench } from "./parts/Workbench.tsx";
@@ -184,6 +185,7 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
     {
       compare: pairOf(facts),
       past: [focusOf(facts)],
+      excuse: [excuseOf(facts).heard],
       lamport: trioOf(facts),
       answers: moments.filter(({ vector }) => !hasNews(moments[0]!.vector, vector)),
     }[topic as string] ?? [];
@@ -278,7 +280,7 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
 function Picture(props: Props) {
   const { facts, width, height } = props;
   const { hasBench, bottom, isLarge, track } = placesOf(props);
-  const focus = facts.topic === "past" ? focusOf(facts) : undefined;
+  const focus = { past: focusOf(facts), excuse: excuseOf(facts).heard }[facts.topic as string];
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />

@@ -53,7 +53,7 @@ function Picture({ width, height }: PictureProps<null>) {
     ]);
   return (
     <>
-      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wood} />
       <At x={0.65 * person} y={0.6 * person}>
         <Person

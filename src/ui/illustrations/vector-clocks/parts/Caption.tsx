@@ -1,6 +1,7 @@
 /** What the events of a space-time diagram stand for in the story. */
 import type { History } from "../../../../protocols/vector-clocks/history.ts";
 import { Chip, Emblem, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { excuseOf } from "./excuse.ts";
 import { formatVector, hueFor } from "./Vectors.tsx";
 
 /** What each person's local events stand for in the story, as a word and an emblem. */
@@ -39,6 +40,18 @@ export function Caption({ index, ...props }: PictureProps<History> & { readonly 
   const row = people.indexOf(node);
   const isAbove = row === 0 || (row === 1 && peer === people[2]);
   const y = (isAbove ? -1 : 1) * (isLarge ? 29 : 23);
+  if (props.facts.topic === "excuse" && excuseOf(props.facts).secret === moments[index]) {
+    const isOut = excuseOf(props.facts).outcome === "busted";
+    return (
+      <Chip
+        y={isLarge ? 1.12 * y : y}
+        text={isOut ? "exposed" : "secret"}
+        hue={isOut ? "bad" : "gray"}
+        look="solid"
+        size={isLarge ? 14 : 13}
+      />
+    );
+  }
   const items = flights.find((one) => one.send === index)?.items;
   // A list's label goes underneath and to the left, which keeps it clear of every arrow in the race.
   if (items && isLarge)
@@ -62,6 +75,9 @@ export function Caption({ index, ...props }: PictureProps<History> & { readonly 
   );
   const [text, emblem] = CHORES[node]?.[earlier.length] ?? ["note", "memo"];
   if (!isLarge) return <Emblem name={emblem} y={y} size={20} />;
+  // The learner's message can pass behind this label.
+  if (props.facts.topic === "excuse")
+    return <Chip y={1.12 * y} text={text} hue={hueFor(node)} size={14} />;
   return (
     <>
       <Emblem name={emblem} x={-28} y={y + 1} size={24} />

@@ -11,6 +11,7 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { excuseOf } from "./excuse.ts";
 import { blockFor, hasNews, hueFor, signOf, Stamp, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
@@ -311,10 +312,48 @@ function Count({ facts, width, cell, room }: Props) {
   );
 }
 
+/** Rosa's mood, and what she says, for each way that Paula's excuse can turn out. */
+const REACTIONS = {
+  waiting: ["neutral", "Any news about\nthe fridge?"],
+  early: ["worried", "But what’s in\nthe fridge?"],
+  busted: ["sad", "Busted! Paula\ndid read it!"],
+  safe: ["happy", "No milk? Paula must\nhave missed the text."],
+} as const;
+
+function Excuse({ facts, width, cell, room }: Props) {
+  const { heard, outcome } = excuseOf(facts);
+  const id = facts.people.at(-1)!;
+  const vector = heard?.vector ?? Object.fromEntries(facts.people.map((one) => [one, 0]));
+  const [mood, text] = REACTIONS[outcome];
+  return (
+    <>
+      <At x={-0.28 * width}>
+        <Towers
+          vector={vector}
+          label={`${id} knows`}
+          cell={cell}
+          block={blockFor(room, vector)}
+          hasHeads={width > 500}
+        />
+      </At>
+      <Person id={id} x={-0.05 * width} size={3.2 * cell} shirt={hueFor(id)} mood={mood} />
+      <Bubble
+        x={0.02 * width}
+        y={-14}
+        side="right"
+        text={text}
+        hue={outcome === "busted" ? "bad" : outcome === "safe" ? "good" : "gray"}
+        size={width > 500 ? 24 : 14}
+      />
+    </>
+  );
+}
+
 export function Workbench(props: Props) {
   const { topic } = props.facts;
   if (topic === "clocks") return <Clocks {...props} />;
   if (topic === "merge") return <Merge {...props} />;
+  if (topic === "excuse") return <Excuse {...props} />;
   if (topic === "lamport") return <Rivals {...props} />;
   return topic === "compare" ? <Compare {...props} /> : <Count {...props} />;
 }
