@@ -112,8 +112,13 @@ const USUAL_TIMEOUT = 2_000_000;
 const SWAMPED = 50;
 
 /** Returns the call's lost messages. One that was lost during this step stays where it fell. */
-function lossesOf({ id, trips }: Customer, fallen: readonly Traveler[]): Traveler[] {
+function lossesOf({ id, trips, ended }: Customer, fallen: readonly Traveler[]): Traveler[] {
   const lost = new Set(trips.filter(({ isLost }) => isLost).map(({ kind }) => kind));
+  // A lost ticket matters most and needs the room. The timeline still has the other losses.
+  if (lost.has("response")) {
+    lost.delete("request");
+    if (ended !== null) lost.delete("retry");
+  }
   return [...lost].map((kind, i) => {
     const [from, to] = kind === "response" ? ["s1", id] : [id, "s1"];
     return (
@@ -247,7 +252,7 @@ function Picture(props: PictureProps<Office>) {
               />
             )}
             {hasTimeline && (
-              <At x={10} y={10}>
+              <At x={10} y={5}>
                 <Timeline
                   customer={customer}
                   outage={facts.outage}
@@ -338,7 +343,7 @@ function Picture(props: PictureProps<Office>) {
       )}
       {isPlanning && (
         <>
-          <At x={10} y={10}>
+          <At x={10} y={5}>
             <TimeoutBar width={wicket[0] - 22} isWide={isWide} />
           </At>
           <At x={size + 14} y={ground - 14}>
