@@ -111,7 +111,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   /** Draws a link, and its messages as notes, or as paper airplanes for a child. */
   const route = (a: string, b: string, from: Point, to: Point, bend: number) => {
     const isOnRoute = (one: Traveler) => [a, b].every((id) => one.from === id || one.to === id);
-    const own = news.filter(isOnRoute);
+    // Once a link heals, whatever it lost is resent.
+    const own = news.filter(
+      (one) => isOnRoute(one) && (one.fate !== "lost" || isCut(one.from, one.to)),
+    );
     const isLocal = b === guestOf(a);
     // A resent copy of a write that has already arrived would suggest that it's still missing.
     const isRepeat = ({ label, to }: Traveler) =>
