@@ -1,4 +1,4 @@
-/** This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip. The learner can then make the two directions unequal. */
+/** This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip. The learner can then stretch the trip and make its two directions unequal. */
 import { useState } from "react";
 import type { RoundTrip } from "../../../protocols/hybrid-logical-clocks/round-trip.ts";
 import {
@@ -20,11 +20,20 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { estimate, TENTH } from "./parts/estimate.ts";
+import { estimate, checkGuess, TENTH } from "./parts/estimate.ts";
 import { Face } from "./parts/Face.tsx";
 import { readingOf, readout } from "./parts/Shop.tsx";
 
 type Props = PictureProps<RoundTrip>;
+
+const HINTS = {
+  exact: null,
+  fast: "That’s fast. What makes an answer old?",
+  "not slow enough": "Slow, but not slow enough.",
+  "short trip": "That’s the worst case for this trip.",
+  "too slow": "Too slow! Even out the two ways a bit.",
+  solved: "A longer trip allows a bigger error!",
+};
 
 const halfOf = ({ sent, received }: RoundTrip): number =>
   sent === null || received === null ? 0 : Math.round((received - sent) / 2 / TENTH) * TENTH;
@@ -35,12 +44,11 @@ const verdictOf = (error: number): string =>
     : `guess: ${readout(Math.abs(error))} ${error < 0 ? "slow" : "fast"}`;
 
 /** Draws the estimate as a sum, with each term in its color from the diagram. */
-function Sum({ facts, width, answer, guess, error }: Props & ReturnType<typeof estimate>) {
+function Sum({ width, answer, guess, error }: { width: number } & ReturnType<typeof estimate>) {
   const isWide = width > 500;
-  const half = halfOf(facts);
   const terms: readonly { value: number; note: string; hue: Hue; sign?: string }[] = [
-    { value: answer, note: "the reply", hue: "purple", sign: "+" },
-    { value: half, note: "half the trip", hue: "orange", sign: "=" },
+    { value: answer, note: "B’s answer", hue: "purple", sign: "+" },
+    { value: guess - answer, note: "half the trip", hue: "orange", sign: "=" },
     { value: guess, note: verdictOf(error), hue: error === 0 ? "good" : "bad" },
   ];
   return terms.map(({ value, note, hue, sign }, i) => (
@@ -52,27 +60,35 @@ function Sum({ facts, width, answer, guess, error }: Props & ReturnType<typeof e
   ));
 }
 
-function Picture(props: Props) {
-  const { facts, width, height, time, messages } = props;
+function Picture({ facts, width, height, time, messages }: Props) {
   const { answered, received } = facts;
   const { nodeOf } = useEnvironment();
   const isWide = width > 500;
   const [size, icon] = isWide ? [18, 72] : [13, 46];
   const [upper, lower, board] = [0.22 * height, 0.56 * height, 0.76 * height];
-  const [left, right] = [0.36 * width, 0.85 * width];
+  const [left, right] = [(isWide ? 0.29 : 0.33) * width, 0.87 * width];
   const [chosen, setChosen] = useState<number | null>(null);
+  const [stretched, setStretched] = useState<number | null>(null);
   const half = halfOf(facts);
   // There is no trip to divide until the reply arrives, or if A’s clock was set back meanwhile.
-  const outward = half > 0 ? (chosen ?? half) : half;
-  const result = estimate((answered ?? 0) - half, 2 * half, outward);
-  const xOf = (delay: number) => left + ((right - left) * delay) / (2 * half);
-  const middle = half > 0 ? xOf(outward) : (left + right) / 2;
-  const delays = Array.from({ length: (2 * half) / TENTH + 1 }, (_, i) => i * TENTH);
+  const trip = half > 0 ? (stretched ?? 2 * half) : 0;
+  const outward = Math.min(trip, chosen ?? half);
+  const result = estimate((answered ?? 0) - Math.max(0, half), trip, outward);
+  const verdict = checkGuess(result.error, trip, -1.5 * half);
+  const hint = HINTS[verdict];
+  // The real trip fills half of the line, which leaves room to stretch it.
+  const xOf = (delay: number) => left + ((right - left) * delay) / (4 * half);
+  const middle = half > 0 ? xOf(outward) : left + (right - left) / 4;
+  const end = half > 0 ? xOf(trip) : (left + right) / 2;
+  const delays = Array.from({ length: trip / TENTH + 1 }, (_, i) => i * TENTH);
+  const trips = [2, 3, 4].map((times) => times * half);
   const progressOf = (from: string, to: string) =>
     messages.find((one) => one.from === from && one.to === to)?.progress ?? 0;
   const out = answered === null ? progressOf("n1", "n2") : 1;
   const back = received === null ? progressOf("n2", "n1") : 1;
-  const readingAt = (id: string) => readingOf(nodeOf(id)?.clock, time);
+  // A stretched trip ends later on both clocks.
+  const extra = half > 0 ? trip - 2 * half : 0;
+  const readingAt = (id: string) => readingOf(nodeOf(id)?.clock, time) + extra;
   const parties = [
     { id: "n2", hue: "ink", y: upper },
     { id: "n1", hue: "orange", y: lower },
@@ -86,7 +102,7 @@ function Picture(props: Props) {
           <path d={`M${0.21 * width} 0 H${width - 12}`} strokeWidth={3} style={{ stroke: FAINT }} />
           <Text x={0.11 * width} y={-icon / 2 - size} text={`Replica ${id}`} size={size} />
           <At x={0.11 * width}>
-            <Face radius={icon / 2} reading={readingAt(id)} from={time} hue="orange" />
+            <Face radius={icon / 2} reading={readingAt(id)} from={time + extra} hue="orange" />
           </At>
           <Chip
             x={0.11 * width}
@@ -110,7 +126,7 @@ function Picture(props: Props) {
           />
           {received !== null && (
             <Chip
-              x={(left + middle) / 2}
+              x={(left + middle) / 2 - (outward > 0 ? 0.4 * size : 0)}
               y={(upper + lower) / 2}
               text={`request\n${readout(outward)}`}
               hue="blue"
@@ -121,19 +137,13 @@ function Picture(props: Props) {
       )}
       {answered !== null && (
         <>
-          <Arrow
-            from={[middle, upper]}
-            to={[right, lower]}
-            progress={back}
-            hue="purple"
-            width={4}
-          />
+          <Arrow from={[middle, upper]} to={[end, lower]} progress={back} hue="purple" width={4} />
           <Bubble
             x={middle}
             y={upper - 16}
             text={`It’s ${readout(result.answer)}.`}
             hue="purple"
-            size={size + 3}
+            size={isWide ? size + 3 : size}
           />
         </>
       )}
@@ -148,47 +158,47 @@ function Picture(props: Props) {
       {half > 0 && (
         <>
           <Chip
-            x={(middle + right) / 2}
+            x={(middle + end) / 2 + 0.6 * size}
             y={(upper + lower) / 2}
-            text={`reply\n${readout(2 * half - outward)}`}
+            text={`reply\n${readout(trip - outward)}`}
             hue="purple"
             size={size}
           />
           <At y={0.63 * height}>
             <path
-              d={`M${left} -7 v14 m0 -7 H${right} m0 -7 v14`}
+              d={`M${left} -7 v14 m0 -7 H${end} m0 -7 v14`}
               strokeWidth={4}
               style={{ fill: "none", stroke: color("orange") }}
             />
             <Chip
-              x={(left + right) / 2}
-              text={`round trip: ${readout(2 * half)}`}
+              x={(left + end) / 2}
+              text={`round trip: ${readout(trip)}`}
               hue="orange"
               size={size}
             />
           </At>
-          {outward !== half && <ExampleTag x={width - 6} y={board - 14} anchor="end" size={13} />}
+          {(outward !== half || extra > 0) && <ExampleTag x={6} y={13} anchor="start" size={13} />}
           <At y={0.85 * height}>
-            <Sum {...props} {...result} />
+            <Sum width={width} {...result} />
           </At>
           <Thumb
             dial={createDial("The request’s delay", delays, [outward, setChosen], readout)}
             at={(delay) => [xOf(delay), upper]}
           />
-          {Math.abs(result.error) === half && (
+          <Thumb
+            dial={createDial("The round trip", trips, [trip, setStretched], readout)}
+            at={(delay) => [xOf(delay), lower]}
+          />
+          {hint && (
             <Text
-              x={result.error < 0 ? 0.76 * width : 0.47 * width}
-              y={upper - 2.4 * size}
-              text={
-                result.error < 0
-                  ? "Worst case, and\nA can’t tell!"
-                  : "That’s fast.\nTry the other way."
-              }
-              hue={result.error < 0 ? "good" : "warning"}
+              x={0.6 * width}
+              y={0.715 * height}
+              text={hint}
+              hue={verdict === "solved" ? "good" : "bad"}
               size={size}
             />
           )}
-          <Cheer when={result.error === -half} />
+          <Cheer when={verdict === "solved"} />
         </>
       )}
     </>

@@ -9,3 +9,12 @@ export function estimate(start: number, trip: number, outward: number) {
   const guess = answer + trip / 2;
   return { answer, guess, error: guess - (start + trip) };
 }
+
+/** Compares an error with the puzzle's target, which is negative. A trip can be too short to allow that much. */
+export function checkGuess(error: number, trip: number, target: number) {
+  if (error === target) return "solved";
+  if (error === 0) return "exact";
+  if (error > 0) return "fast";
+  if (error < target) return "too slow";
+  return error === -trip / 2 ? "short trip" : "not slow enough";
+}
