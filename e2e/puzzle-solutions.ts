@@ -93,7 +93,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Sell a new ticket",
     "Order 42",
   ],
-  "clock-skew/round-trip": ["2.2", ["The request’s delay", "0.0 s"]],
+  "clock-skew/round-trip": ["2.2", ["The round trip", "0.6 s"], ["The request’s delay", "0.0 s"]],
   "clock-skew/rule": [
     "4.4",
     ["B’s wall clock", "5 s"],
