@@ -1,4 +1,4 @@
-/** A puzzle: the learner chooses how many machines must log the decision, and then faces the worst crash. */
+/** A puzzle: the learner chooses how many machines must log the decision and how many logs a standby reads, and then faces the worst crash. */
 import { useState } from "react";
 import {
   At,
@@ -18,7 +18,7 @@ import { createDial } from "../kit/use-dial.ts";
 import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { Replica, replicaDeskOf } from "./parts/Replica.tsx";
 import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
-import { worstCrash } from "./parts/worst-crash.ts";
+import { MACHINES, worstCrash } from "./parts/worst-crash.ts";
 
 const RECORDS = {
   prepared: "voted yes",
@@ -30,13 +30,21 @@ const RECORDS = {
 const ENDINGS = {
   split: {
     story:
-      "The coordinator tells the hall and crashes.\nThe standbys find no “commit,” so they abort.",
+      "The coordinator tells the hall and crashes.\nStandby 2 reads no “commit,” so it aborts.",
     hue: "bad",
     shops: ["committed", "aborted", "aborted"],
     says: "No cake,\nno band?!",
     mood: "sad",
   },
-  blocked: {
+  "read-blocked": {
+    story:
+      "The coordinator tells the hall and crashes.\nStandby 2 is stuck waiting for a third log.",
+    hue: "warning",
+    shops: ["committed", "in doubt", "in doubt"],
+    says: "Hello? Is my\nparty on?",
+    mood: "worried",
+  },
+  "write-blocked": {
     story:
       "Standby 2 crashes before it logs “commit.”\nThe coordinator is stuck waiting for a third copy.",
     hue: "warning",
@@ -46,7 +54,7 @@ const ENDINGS = {
   },
   committed: {
     story:
-      "Whichever machine crashes, a copy survives,\nand two machines are left to finish the job.",
+      "The two frames overlap, so Standby 2 finds\n“commit,” and no one waits for all three logs.",
     hue: "good",
     shops: ["committed", "committed", "committed"],
     says: "Crash?\nWhat crash?",
@@ -56,24 +64,27 @@ const ENDINGS = {
 
 function Picture({ width, height }: PictureProps<null>) {
   const [copies, setCopies] = useState(1);
+  const [reads, setReads] = useState(1);
   const [isTested, setTested] = useState(false);
   const layout = layoutOf(width, height);
   const { columns, top, shopWidth, shopHeight, isNarrow } = layout;
   const { level, deskWidth } = replicaDeskOf(layout);
-  const crash = isTested ? worstCrash(copies) : null;
+  const crash = isTested ? worstCrash(copies, reads) : null;
   const ending = crash && ENDINGS[crash.ending];
   const [pad, font, person] = isNarrow ? [3, 13, 40] : [14, 18, 54];
   const ground = top + shopHeight + (isNarrow ? 6 : 0);
   const [left, road] = [columns[0]! - deskWidth / 2 - pad, (ground + height) / 2];
   const edgeOf = (count: number) => columns[count - 1]! + deskWidth / 2 + pad;
-  const choose = (count: number) => {
-    setCopies(count);
+  const readEdgeOf = (count: number) => width - edgeOf(count);
+  const chooser = (set: (count: number) => void) => (count: number) => {
+    set(count);
     setTested(false);
   };
-  const leader = crash?.victim === 0 ? 1 : 0;
+  const leader = crash?.victim === 0 ? 2 : 0;
+  const storyY = level + DESK_HEIGHT + (isNarrow ? 27 : 39);
   const recordOf = (machine: number) => {
     if (machine < copies && !(crash?.isEarly && crash.victim === machine)) return "commit";
-    return crash?.ending === "split" ? "abort" : "started";
+    return crash?.ending === "split" && machine >= MACHINES - reads ? "abort" : "started";
   };
   return (
     <>
@@ -87,6 +98,16 @@ function Picture({ width, height }: PictureProps<null>) {
         strokeWidth={2.5}
         fillOpacity={0.13}
         style={{ fill: color("good"), stroke: color("good") }}
+      />
+      <rect
+        x={readEdgeOf(reads)}
+        y={8}
+        width={width - left - readEdgeOf(reads)}
+        height={level + DESK_HEIGHT + 1}
+        rx={12}
+        strokeWidth={2.5}
+        fillOpacity={0.13}
+        style={{ fill: color("purple"), stroke: color("purple") }}
       />
       {columns.map((x, i) => {
         const state = ending?.shops[i] ?? "prepared";
@@ -112,16 +133,26 @@ function Picture({ width, height }: PictureProps<null>) {
           </g>
         );
       })}
-      <Chip
-        x={width / 2}
-        y={level + DESK_HEIGHT + (isNarrow ? 27 : 39)}
-        text={
-          ending?.story ??
-          `Wait until ${copies} of 3 logs ${copies === 1 ? "says" : "say"} “commit,”\nand then tell the shops.`
-        }
-        hue={ending?.hue ?? "gray"}
-        size={font}
-      />
+      {ending ? (
+        <Chip x={width / 2} y={storyY} text={ending.story} hue={ending.hue} size={font} />
+      ) : (
+        <>
+          <Chip
+            x={0.25 * width}
+            y={storyY}
+            text={`Write “commit” to\n${copies} of 3 logs`}
+            hue="good"
+            size={font}
+          />
+          <Chip
+            x={0.75 * width}
+            y={storyY}
+            text={`After a crash, read\n${reads} of 3 logs`}
+            hue="purple"
+            size={font}
+          />
+        </>
+      )}
       <Person id="Alice" x={0.7 * person} y={road} size={person} mood={ending?.mood ?? "neutral"} />
       <Bubble
         x={1.2 * person}
@@ -143,7 +174,12 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       <Thumb
         at={(count) => [Math.min(edgeOf(count), width - 16), isNarrow ? 19 : 34]}
-        dial={createDial("Copies to wait for", [1, 2, 3], [copies, choose])}
+        dial={createDial("Copies to wait for", [1, 2, 3], [copies, chooser(setCopies)])}
+        isBare
+      />
+      <Thumb
+        at={(count) => [Math.max(readEdgeOf(count), 16), isNarrow ? 52 : 74]}
+        dial={createDial("Logs to read", [1, 2, 3], [reads, chooser(setReads)])}
         isBare
       />
       <Cheer when={crash?.ending === "committed"} />
@@ -157,6 +193,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "A coordinator and two standbys each have a log. Choose how many must log “commit” before the shops hear it.",
+    "A coordinator and two standbys each have a log. Choose how many must log “commit” before the shops hear it, and how many a standby reads when it takes over.",
   Picture,
 } satisfies Drawing<null>;

@@ -8,7 +8,6 @@ import {
   Chip,
   Person,
   SCENERY,
-  Scenery,
   Text,
   tint,
   type Drawing,
@@ -33,7 +32,7 @@ function Hall({ width, height }: { readonly width: number; readonly height: numb
   return (
     <>
       <g strokeWidth={2.5} style={{ stroke: EDGE }}>
-        <Scenery y={-height} width={width} height={height} fill={SCENERY.wall} />
+        <rect y={-height} width={width} height={height} style={{ fill: SCENERY.paper }} />
         <path
           d={`M-6 ${-height} v-10 L${width / 2} ${-1.28 * height} L${width + 6} ${-height - 10} v10 Z`}
           style={{ fill: SCENERY.sand }}

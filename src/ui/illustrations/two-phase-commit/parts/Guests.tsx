@@ -18,10 +18,21 @@ const SPEAKER = 2;
 /** A guest makes one of these remarks if the room, the cake, or the band is missing. */
 const GRIPES = ["A sidewalk\nparty?", "I only came\nfor the cake.", "Should we\njust hum?"];
 
-function remarkOn(shops: Street["shops"]): string {
+/** Returns whether the learner is out to ruin the party, as in every exercise of two-phase commit. */
+export function useIsSabotage({ needsMajority }: Street): boolean {
+  const { actionOn, isChallenge } = useEnvironment();
+  const hasMoves =
+    actionOn({ type: "node", id: "p3" }) !== null ||
+    actionOn({ type: "link", from: "tm", to: "p3" }) !== null;
+  // Only three-phase commit says whether it needs a majority.
+  return needsMajority === undefined && (Boolean(isChallenge) || hasMoves);
+}
+
+function remarkOn(shops: Street["shops"], isSabotage: boolean): string {
   if (shops.every(({ isMissing }) => isMissing)) return "I wore a hat\nfor this?";
   if (shops.every(({ isMissing }, i) => isMissing === i > 0)) return "Well… it’s a\nnice room.";
-  return GRIPES.find((_, i) => shops[i]?.isMissing) ?? "Best party\never!";
+  const boast = isSabotage ? "Nice try! The\nparty’s still on." : "Best party\never!";
+  return GRIPES.find((_, i) => shops[i]?.isMissing) ?? boast;
 }
 
 interface GuestsProps extends PictureProps<Street> {
@@ -29,7 +40,9 @@ interface GuestsProps extends PictureProps<Street> {
   readonly isAside: boolean;
 }
 
-export function Guests({ facts: { shops }, width, height, isAside }: GuestsProps) {
+export function Guests({ facts, width, height, isAside }: GuestsProps) {
+  const { shops } = facts;
+  const isSabotage = useIsSabotage(facts);
   const { isNarrow } = layoutOf(width, height);
   const { isForChild } = useEnvironment();
   const isRuined = shops.some(({ isMissing }) => isMissing);
@@ -59,7 +72,7 @@ export function Guests({ facts: { shops }, width, height, isAside }: GuestsProps
           x={places[SPEAKER]! + size / 2}
           y={height - (isNarrow ? 25 : 29)}
           side="right"
-          text={remarkOn(shops)}
+          text={remarkOn(shops, isSabotage)}
           size={isNarrow ? 13 : 15}
         />
       )}

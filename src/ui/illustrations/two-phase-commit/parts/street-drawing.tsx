@@ -13,6 +13,7 @@ import {
 import { Airmail } from "./Airmail.tsx";
 import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
+import { useIsSabotage } from "./Guests.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
 import { Road } from "./Road.tsx";
@@ -111,6 +112,7 @@ function Picture(given: PictureProps<Street>) {
   const { facts, width, height, time, deciding } = props;
   const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
   const { tally } = facts;
+  const isSabotage = useIsSabotage(facts);
   const isNarrated = deciding === null && !facts.isLab;
   const isScene = isNarrated && you === null;
   // In three-phase commit, a shop’s log only repeats its state, unless attempts are numbered.
@@ -120,7 +122,7 @@ function Picture(given: PictureProps<Street>) {
   return (
     <>
       <Backdrop {...props} />
-      {isNarrated && facts.shops.every(({ state }) => state === "committed") && (
+      {isNarrated && !isSabotage && facts.shops.every(({ state }) => state === "committed") && (
         <At x={0.15 * width}>
           <Confetti width={0.83 * width} height={top + shopHeight} />
         </At>
