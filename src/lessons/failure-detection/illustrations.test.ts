@@ -13,6 +13,13 @@ test("Amy pays for suspecting Bo during a pause", () => {
   });
 });
 
+test("a heartbeat that is dropped on its way is drawn where Amy would have heard it", () => {
+  const run = play(scenario, "set nodes 2; latency all 700ms; at 1.2s drop m2", 1.5);
+  expect(figureOf(run, "mountain")).toMatchObject({
+    facts: { beats: [{ at: 1_700_000, isLost: true }], lostAt: 1_200_000 },
+  });
+});
+
 test("the club calls 15 helicopters, and each extra second cuts them tenfold", () => {
   const run = play(scenario, "3-ten.txt", 200.035);
   const { facts } = figureOf(run, "club") as { facts: Club };

@@ -13,6 +13,10 @@ interface Lines {
   readonly truth: readonly Phase<"up" | "paused" | "crashed">[];
   readonly opinion: readonly Phase<"trusts" | "suspects">[];
   readonly beats: readonly { readonly at: Micros; readonly isLost: boolean }[];
+  /** When n2's latest heartbeat should arrive. If it's lost on the way, it leaves its gap there. */
+  readonly due: Micros;
+  /** When a heartbeat was last lost. */
+  readonly lostAt: Micros | null;
   /** How long n1 waits for n2. */
   readonly timeout: Micros;
   /** The timeout over time, if the picture plots it. */
@@ -44,14 +48,20 @@ const mountainOf = (id: string, shown: Micros, plotsTimeout = false) =>
       truth: [],
       opinion: [],
       beats: [],
+      due: 0,
+      lostAt: null,
       timeout: 0,
       timeouts: plotsTimeout ? [] : null,
     }),
     on: {
+      send: (lines, { node, peer, data }) =>
+        node === "n2" && peer === "n1" ? { ...lines, due: data.arrives } : lines,
       deliver: (lines, { node, peer, time }) =>
         node === "n1" && peer === "n2" ? marked(lines, time, false) : lines,
       drop: (lines, { node, peer, time }) =>
-        node === "n2" && peer === "n1" ? marked(lines, time, true) : lines,
+        node === "n2" && peer === "n1"
+          ? { ...marked(lines, Math.max(time, lines.due), true), lostAt: time }
+          : lines,
     },
     step(lines, _, { nodes: [n1, n2], time }) {
       const watcher = members.getContext(n1!);

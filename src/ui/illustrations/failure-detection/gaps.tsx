@@ -95,7 +95,7 @@ function Row({
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
-      <Scenery width={width} height={ground} fill={SCENERY.sky} />
+      <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
       <rect
         x={alarm}
         width={width - alarm}

@@ -235,7 +235,7 @@ function Signal(props: Props) {
     (one) => one.from === BO && one.to === AMY && one.fate === "flying" && (!isBlind || suspects),
   );
   const lost = messages.findLast((one) => one.from === BO && one.fate === "lost");
-  const fallen = (time - (facts.beats.findLast(({ isLost }) => isLost)?.at ?? -Infinity)) / FALL;
+  const fallen = (time - (facts.lostAt ?? -Infinity)) / FALL;
   const [lostX, lostY] = along(from, to, lost?.progress ?? 0, bend);
   return (
     <>

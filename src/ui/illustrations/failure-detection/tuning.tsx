@@ -49,7 +49,7 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
   const flights = Math.min(fit.alarms, MAX_HELICOPTERS, Math.floor((width - line - 20) / figure));
   return (
     <>
-      <Scenery width={width} height={ground} fill={SCENERY.sky} />
+      <rect width={width} height={ground} style={{ fill: SCENERY.sky }} />
       <rect
         x={line}
         y={top}
