@@ -99,7 +99,7 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
       />
       <path
         d={`M3 ${horizon} q${(column - 6) / 4} -18 ${(column - 6) / 2} 0 t${(column - 6) / 2} 0 V${props.height - 16} q0 10 -10 10 H13 q-10 0 -10 -10 Z`}
-        style={{ fill: SCENERY.grass }}
+        style={{ fill: `color-mix(in srgb, ${SCENERY.grass} 45%, ${SURFACE})` }}
       />
       <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
       {isRoomy && (

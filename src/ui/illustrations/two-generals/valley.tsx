@@ -34,8 +34,6 @@ const MOST_CAPTIVES = 10;
 /** A lone messenger is drawn this much larger than the scenery. */
 const LONE = 1.4;
 
-const STARS = 14;
-
 const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
 const hueOfNote = (label: string): Hue => (label.startsWith("ack") ? "blue" : "orange");
@@ -64,15 +62,6 @@ function Landscape(props: PictureProps<Valley>) {
   return (
     <>
       <Scenery width={width} height={height} fill={isDay ? SCENERY.dawn : SCENERY.night} />
-      {!isDay &&
-        Array.from({ length: STARS }, (_, i) => (
-          <path
-            key={i}
-            d="M0 -5 Q0 0 5 0 Q0 0 0 5 Q0 0 -5 0 Q0 0 0 -5"
-            transform={`translate(${(width * (i + 0.5)) / STARS} ${height * (0.03 + 0.22 * ((i * i * 0.37) % 1))}) scale(${0.8 + 0.3 * (i % 3)})`}
-            style={{ fill: "var(--star)" }}
-          />
-        ))}
       <At x={width * (isDay ? 0.8 : 0.32 + 0.36 * late)} y={0.15 * height}>
         {isDay ? (
           <circle r={0.075 * height} style={{ fill: `light-dark(${SCENERY.sun}, var(--star))` }} />

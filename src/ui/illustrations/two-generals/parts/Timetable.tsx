@@ -2,14 +2,18 @@
 import type { Valley } from "../../../../protocols/two-generals/valley.ts";
 import { color, EDGE, Handle, Panel, SCENERY, Text, type PictureProps } from "../../kit/index.ts";
 
-const DELAYS = [500_000, 800_000, 1_200_000, 1_600_000, 2_000_000];
+/** The ack's trip can't be stretched past dawn by itself, so the plan has to arrive late, but not too late. */
+const DELAYS = [
+  [500_000, 800_000, 1_200_000, 1_600_000, 2_000_000],
+  [500_000, 600_000, 800_000],
+] as const;
 const [TOP, HEIGHT] = [6, 98];
 
 export function Timetable({ facts, width, time }: PictureProps<Valley>) {
   const { trips, generals, dusk, dawn } = facts;
   if (!trips) return null;
   const [left, size] = width < 500 ? [92, 13] : [124, 15];
-  const span = 2 * DELAYS.at(-1)!;
+  const span = DELAYS[0].at(-1)! + DELAYS[1].at(-1)!;
   const xOf = (at: number) => left + (width - left - 24) * Math.max(0, Math.min(1, at / span));
   const sunrise = xOf(dawn - dusk);
   return (
@@ -56,7 +60,7 @@ export function Timetable({ facts, width, time }: PictureProps<Valley>) {
             />
             <Handle
               setting={`latency ${generals[i]}>${generals[1 - i]}`}
-              stops={DELAYS}
+              stops={DELAYS[i]!}
               at={(delay) => [xOf(start + delay), y]}
             />
           </g>
