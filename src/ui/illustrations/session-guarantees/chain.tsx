@@ -5,8 +5,8 @@ import {
   ExampleTag,
   Head,
   SCENERY,
-  Scenery,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -14,6 +14,7 @@ import { Cake, Page } from "./parts/Props.tsx";
 
 const SUN = <Page value="Sun" />;
 const CAKE = <Cake value="Sun" />;
+const ROW_HUES = ["cyan", "indigo", "orange"] as const;
 /** Each session's `rules` link its neighboring steps. */
 const SESSIONS = [
   {
@@ -46,12 +47,24 @@ const SESSIONS = [
 function Picture({ width, height }: PictureProps<object>) {
   const isWide = width > 500;
   const [left, across, top, down, scale] = isWide
-    ? [126, 174, 70, 145, 1.35]
+    ? [126, 174, 76, 147, 1.35]
     : [68, 90, 66, 108, 1];
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
-      <ExampleTag x={8} y={height - 18} anchor="start" size={13} />
+      <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
+      {/* Each session has its own row, so the arrows between sessions stand out. */}
+      {SESSIONS.map(({ id }, i) => (
+        <rect
+          key={id}
+          x={3}
+          y={top + down * i - (isWide ? 62 : 61)}
+          width={width - 6}
+          height={isWide ? 130 : 104}
+          rx={12}
+          style={{ fill: tint(ROW_HUES[i]!, 0.14) }}
+        />
+      ))}
+      <ExampleTag x={12} y={height - (isWide ? 48 : 22)} anchor="start" size={13} />
 
       {SESSIONS.map(({ id, rules, steps }, i) => (
         // The sessions form a staircase, so that each first read is below the write that it sees.
