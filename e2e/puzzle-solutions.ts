@@ -30,13 +30,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "anti-entropy/outage": ["3.3", "Ann", "Bea", "Cy", "Dan", "Round 2", "Ann", "Eve", "Ida", "Max"],
   "api-gateway/doors": ["1.1", "Guard tickets", "Guard films", "Build one entrance"],
-  "api-gateway/permission": [
-    "2.4",
-    "Bot stops at Gateway",
-    "Bot stops at Tickets",
-    "Alice cancels the ticket",
-    "Eve stops at Gateway",
-  ],
+  "api-gateway/permission": ["2.4", "Check the key at Gateway", "Check the owner at Tickets"],
   "api-gateway/shared-counter": ["7.3", "Crash the counter", ["Backup limit", "50"]],
   "api-gateway/sliding": ["6.3", ["The current time", "85 s"]],
   "api-gateway/spend": [

@@ -13,7 +13,7 @@ export const examples = [
   doors("unguarded", { hasGuard: false }),
   doors("doors", { hasGuard: true }),
   fixedPicture("tls", { name: "api-gateway/tls", title: "Can Eve steal a real key?" }),
-  fixedPicture("permission", { name: "api-gateway/permission", title: "“Cancel Alice’s ticket”" }),
+  fixedPicture("permission", { name: "api-gateway/permission", title: "Who checks what?" }),
   fixedPicture("spend", { name: "api-gateway/spend", title: "One minute with a new bucket" }),
   fixedPicture("sliding", { name: "api-gateway/sliding", title: "A log with a limit of 3" }),
   fixedPicture("shared-counter", {

@@ -1,139 +1,161 @@
-/** Three callers try to cancel one ticket, and the learner predicts where each request ends. */
+/** The theater with two checks, each of which the learner puts at the gateway or at the ticket booth. */
 import { useState } from "react";
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
-  Arrow,
   At,
   Chip,
   EDGE,
   Emblem,
   ExampleTag,
-  Mark,
+  Machine,
   Person,
   SCENERY,
-  Scenery,
+  SURFACE,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Building } from "./parts/Building.tsx";
+import { Entrance } from "./parts/Cast.tsx";
+import { problemWith, visitsWith, type Checks } from "./parts/checks.ts";
 
-const PLACES = [
-  { title: "g1\nValid key?", label: "stops at Gateway" },
-  { title: "tickets\nYour ticket?", label: "stops at Tickets" },
-  { title: "Ticket\ncanceled", label: "cancels the ticket" },
-];
-/** Each caller's request ends at the place with the index `end`. */
+const [MIDDLE, FLOOR] = [114, 212];
+const CHECKS = [
+  { check: "key", emblem: "key", question: "Valid key?" },
+  { check: "owner", emblem: "identification-card", question: "Your ticket?" },
+] as const;
+const POSTS = [
+  { post: "g1", name: "Gateway" },
+  { post: "tickets", name: "Tickets" },
+] as const;
 const CALLERS = [
-  { id: "bot", name: "Bot", end: 1, status: "403\nforbidden" },
-  { id: "alice", name: "Alice", end: 2, status: null },
-  { id: "eve", name: "Eve", end: 0, status: "401\nbad key" },
+  { id: "bot", y: 32, prize: "admission-tickets" },
+  { id: "alice", y: 100, prize: "admission-tickets" },
+  { id: "eve", y: 168, prize: "clapper-board" },
+] as const;
+const BOOTHS = [
+  { id: "tickets", y: 48, emblem: "ledger", holds: "owners" },
+  { id: "films", y: 172, emblem: "clapper-board", holds: null },
 ];
 
-function feedbackOn({ id, end }: (typeof CALLERS)[number], guess: number): string {
-  if (guess === end)
-    return [
-      "Right. eve fails authentication.",
-      "Right. bot is known, but not authorized.",
-      "Right. alice passes both checks.",
-    ][end]!;
-  if (end === 0) return "No. eve made up her key.";
-  if (guess === 0) return `No. ${id} has a valid key.`;
-  return end === 1 ? "No. The ticket isn’t bot’s." : "No. It’s her own ticket.";
-}
-
-function Picture({ width, height }: PictureProps<null>) {
-  const [guesses, setGuesses] = useState<Readonly<Record<string, number>>>({});
-  const [latest, setLatest] = useState<(typeof CALLERS)[number]>();
-  const xOf = (place: number) => width * (0.33 + 0.28 * place);
+/** Draws the machines with their checks, and where each caller ends up. */
+function Lobby({ checks, width }: { readonly checks: Checks; readonly width: number }) {
+  const [wall, counter] = [0.36 * width, width - 48];
+  const visits = visitsWith(checks);
+  const forwarded = Object.values(visits).filter(({ isInside }) => isInside).length;
   return (
     <>
-      <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
-      <Cheer when={CALLERS.every(({ id, end }) => guesses[id] === end)} />
-      <ExampleTag x={6} y={14} anchor="start" size={13} />
-      {PLACES.map(({ title }, i) => (
-        <At key={title} x={xOf(i)}>
-          <Text y={44} text={title} size={14} />
-          {i < PLACES.length - 1 && (
-            <rect
-              x={-14}
-              y={66}
-              width={28}
-              height={height - 96}
-              rx={4}
-              strokeWidth={1.5}
-              style={{ fill: SCENERY.velvet, stroke: EDGE }}
-            />
-          )}
-        </At>
+      <Building width={width} height={FLOOR} wall={wall} half={30} />
+      {BOOTHS.map(({ id, y, emblem, holds }) => (
+        <g key={id}>
+          <path
+            d={`M${wall} ${MIDDLE} L${counter} ${y}`}
+            strokeWidth={22}
+            strokeLinecap="butt"
+            style={{ stroke: SCENERY.velvet }}
+          />
+          <Machine id={id} x={counter} y={y} width={84} height={holds ? 84 : 68}>
+            <Emblem name={emblem} y={holds ? -10 : 0} size={32} />
+            {holds && <Text y={17} text={holds} size={13} />}
+          </Machine>
+        </g>
       ))}
-      {CALLERS.map((caller, row) => {
-        const { id, name, end, status } = caller;
-        const isFound = guesses[id] === end;
-        const mood = isFound ? (status ? "sad" : "happy") : "neutral";
+      <At x={wall} y={MIDDLE}>
+        <Entrance
+          gate={{ id: "g1", forwarded, isShut: forwarded === 0, left: {} }}
+          width={76}
+          height={104}
+          isHidden={false}
+          isUndecided={false}
+        />
+      </At>
+      <ExampleTag x={wall} y={FLOOR - 26} anchor="middle" size={13} />
+      {CHECKS.map(({ check, emblem }, i) => {
+        const [x, y] = checks[check] === "g1" ? [wall, 42] : [counter, 110];
         return (
-          <At key={id} y={100 + 68 * row}>
+          checks[check] && (
+            <At key={check} x={x + 38 * i - 19} y={y}>
+              <circle r={18} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
+              <Emblem name={emblem} size={24} />
+            </At>
+          )
+        );
+      })}
+      {CALLERS.map(({ id, y, prize }) => {
+        const { status, isInside } = visits[id];
+        const isRobbed = id === "alice" && visits.bot.status === 200;
+        const hasPrize = status === 200 && !isRobbed;
+        return (
+          <At key={id} x={isInside ? counter - 0.25 * width : wall - 0.25 * width} y={y}>
             {id === "bot" ? (
-              <Emblem name="robot" x={36} y={-8} size={44} />
+              <Emblem name="robot" size={44} />
             ) : (
-              <Person id={id} x={36} y={-8} size={48} mood={mood} />
+              <Person id={id} size={46} mood={hasPrize ? "happy" : "sad"} />
             )}
-            <Text x={36} y={25} text={id} size={13} />
-            {isFound ? (
-              <>
-                <Arrow from={[66, 0]} to={[xOf(end) - 20, 0]} hue="blue" width={4} />
-                {[0, 1].slice(0, end + 1).map((i) => (
-                  <Mark key={i} kind={i < end ? "check" : "cross"} x={xOf(i)} size={32} />
-                ))}
-                {status ? (
-                  <Chip x={xOf(end) + 20} anchor="start" text={status} hue="bad" size={13} />
-                ) : (
-                  <Emblem name="admission-tickets" x={xOf(end)} size={40} />
-                )}
-              </>
-            ) : (
-              PLACES.map(({ label }, i) => (
-                <At key={label} x={xOf(i)}>
-                  <Button
-                    label={`${name} ${label}`}
-                    width={56}
-                    height={44}
-                    onPress={() => {
-                      setGuesses({ ...guesses, [id]: i });
-                      setLatest(caller);
-                    }}
-                  >
-                    <Text
-                      text={guesses[id] === i ? "No" : "Here?"}
-                      hue={guesses[id] === i ? "bad" : "blue"}
-                      size={14}
-                    />
-                  </Button>
-                </At>
-              ))
-            )}
+            {hasPrize && <Emblem name={prize} x={28} y={2} size={32} />}
+            <Chip
+              y={31}
+              text={status === 200 ? id : `${id}: ${status}`}
+              hue={hasPrize === (id === "alice") ? "good" : "bad"}
+              look="solid"
+              size={13}
+            />
           </At>
         );
       })}
+    </>
+  );
+}
+
+function Picture({ width }: PictureProps<null>) {
+  const [checks, setChecks] = useState<Checks>({});
+  const problem = problemWith(checks);
+  return (
+    <>
+      <Lobby checks={checks} width={width} />
+      <Cheer when={!problem} />
       <g aria-live="polite">
         <Text
           x={width / 2}
-          y={height - 14}
-          text={latest ? feedbackOn(latest, guesses[latest.id]!) : "Where does each request end?"}
-          hue={latest && (guesses[latest.id] === latest.end ? "good" : "bad")}
+          y={FLOOR + 15}
+          text={problem ?? "Right. g1 stops eve, and tickets stops bot."}
+          hue={problem ? "bad" : "good"}
           size={14}
         />
       </g>
+      {CHECKS.map(({ check, emblem, question }, row) => (
+        <At key={check} x={width / 2 - 178} y={FLOOR + 48 + 44 * row}>
+          <Emblem name={emblem} x={16} size={28} />
+          <Text x={38} anchor="start" text={question} size={15} />
+          {POSTS.map(({ post, name }, i) => (
+            <At key={post} x={186 + 114 * i}>
+              <Button
+                label={`Check the ${check} at ${name}`}
+                width={108}
+                height={40}
+                onPress={() => setChecks({ ...checks, [check]: post })}
+              >
+                {checks[check] === post ? (
+                  <Chip text={`at ${post}`} hue="blue" look="solid" size={14} />
+                ) : (
+                  <Text text={`at ${post}`} hue="blue" size={14} />
+                )}
+              </Button>
+            </At>
+          ))}
+        </At>
+      ))}
     </>
   );
 }
 
 export default {
   sizes: [
-    [480, 300],
-    [360, 300],
+    [520, 330],
+    [370, 330],
   ],
   describe: () =>
-    "In this example, Bot, Alice, and Eve each try to cancel Alice’s ticket. Gateway checks the key, and then Tickets checks who owns the ticket.",
+    "In this example, Alice and Bot both ask Tickets for Alice’s ticket, and Eve takes a fake key to Films. Gateway or Tickets can run each of two checks. Only Tickets has the list of owners.",
   Picture,
 } satisfies Drawing<null>;
