@@ -407,7 +407,12 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "two-generals/tcp": ["5.3", "Capture ack 2", "Capture ack 2 again"],
   "swim/thousand": ["3.5", ["Periods", "10"], "Spread the news"],
-  "two-phase-commit/copies": ["7.1", ["Copies to wait for", "2"], "Try the worst crash"],
+  "two-phase-commit/copies": [
+    "7.1",
+    ["Copies to wait for", "2"],
+    ["Logs to read", "2"],
+    "Try the worst crash",
+  ],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
   "zab/entries": ["6.2", "Lose Alice’s result", "Replay Alice’s request"],
