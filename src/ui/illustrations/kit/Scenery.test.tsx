@@ -24,3 +24,9 @@ test("a color that has no texture is one plain rectangle", () => {
     '<rect width="100" height="40" style="fill:var(--paper)"></rect>',
   );
 });
+
+test("a texture doesn't inherit the outline of the shapes around it", () => {
+  expect(renderToStaticMarkup(<Scenery fill={SCENERY.stone} width={100} height={40} />)).toMatch(
+    /<path [^>]*stroke="none"/,
+  );
+});

@@ -66,7 +66,7 @@ export const Scenery = memo(function Scenery({
         height={height}
         patternUnits="userSpaceOnUse"
       >
-        <path d={path} style={{ fill: ink }} />
+        <path d={path} stroke="none" style={{ fill: ink }} />
       </pattern>
       <rect {...box} fill={`url(#${id})`} />
       <rect {...box} fill={`url(#${id}t)`} />
