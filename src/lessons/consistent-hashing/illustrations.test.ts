@@ -17,6 +17,14 @@ test("with one position each, the shelves are uneven", () => {
   expect(factsAt("6-one-place", 0.95).servers.map(({ count }) => count)).toEqual([3, 1, 9, 3]);
 });
 
+test("three of the six servers have one key, and one of them has a full successor", () => {
+  const { servers } = factsAt("6-challenge", 0.95, "retirees");
+  const clockwise = servers.toSorted((a, b) => a.seats[0]! - b.seats[0]!);
+  expect(clockwise.map(({ id, count }) => `${id}:${count}`).join(" ")).toBe(
+    "s2:1 s6:2 s4:1 s5:2 s1:1 s3:9",
+  );
+});
+
 test("a server that leaves takes its virtual nodes with it", () => {
   expect(factsAt("7-toy", 3.5)).toMatchObject({ points: { length: 20 }, occupied: { length: 15 } });
 });

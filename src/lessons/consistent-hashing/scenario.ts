@@ -12,6 +12,7 @@ import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hash
 import {
   closeUps,
   counter,
+  dinner,
   firstSteps,
   kitchen,
   replicas,
@@ -54,6 +55,7 @@ export const scenario = lesson({
     loadSpread,
     ring,
     kitchen,
+    dinner,
     ...firstSteps,
     ...withSpares,
     replicas,

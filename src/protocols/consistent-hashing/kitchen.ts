@@ -54,6 +54,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly hasTally: boolean;
   /** The clients whose latest request is about a recipe. */
   readonly cooks: readonly NodeId[];
+  /** Whether to draw Bob even before he makes a request. */
+  readonly hasBob: boolean;
   /** The arithmetic for the pizza under mod N, or null under any other placement. */
   readonly division: {
     readonly hash: string;
@@ -117,6 +119,7 @@ interface Options {
   readonly name?: Illustration["name"];
   readonly copies?: number;
   readonly countsMoves?: boolean;
+  readonly hasBob?: boolean;
   /** Moves before this time, in µs, only set the scene and aren't counted. */
   readonly since?: number;
   readonly only?: Kitchen["only"];
@@ -130,6 +133,7 @@ const kitchenOf = (
     spares = [],
     copies = 1,
     countsMoves = false,
+    hasBob = false,
     since = 0,
     only = null,
   }: Options = {},
@@ -190,6 +194,7 @@ const kitchenOf = (
           movedTwice,
           ...(lookup && { lookup }),
           cooks,
+          hasBob,
           only,
           servers: serversIn(world, ring, spares),
           division:
@@ -247,6 +252,7 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
 });
 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
+export const dinner = kitchenOf("dinner", "Who has the carrot and the pizza?", { hasBob: true });
 export const firstSteps = [
   kitchenOf("seats", "Where does each server sit?", { only: [] }),
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
@@ -257,7 +263,9 @@ export const withSpares = [
     countsMoves: true,
     since: 3_900_000,
   }),
-  kitchenOf("retirees", "Who has which recipe?", { spares: ["s1", "s2", "s3", "s4"] }),
+  kitchenOf("retirees", "Who has which recipe?", {
+    spares: ["s1", "s2", "s3", "s4", "s5", "s6"],
+  }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
   kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];

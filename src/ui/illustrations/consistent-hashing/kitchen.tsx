@@ -198,7 +198,9 @@ function Round({ facts, width, messages, deciding }: Props) {
       : undefined;
   const shown = talk.filter((one) => one === newest || (one === earlier && one.fate === "lost"));
   // While only Bob is cooking, his messages would seem to be Alice's, because they pass right by her.
-  const isAway = (id: string) => id === "c1" && facts.cooks.join() === "c2" && !facts.hasTally;
+  const isAliceAway = facts.cooks.join() === "c2" && !facts.hasTally;
+  const isAway = (id: string) =>
+    id === "c1" ? isAliceAway : !facts.hasBob && !facts.cooks.includes(id);
   const isLowerRight = (id: string) => Math.floor(4 * (seatOf(id) ?? 0)) === 1;
   /** Returns whether a chef sits on the right with no one below, which leaves room for a link on a phone. */
   const isBeside = (id: string) =>
