@@ -27,6 +27,16 @@ test("the hot range is the first four bars", () => {
 });
 
 test.each([
+  ["two-moves", "hot-range", 35],
+  ["busy-week", "hot-range", 38],
+  ["busy-week", "salted", 45],
+  ["busy-week", "even", undefined],
+])("in %s, the limit for %s traffic is %s", (id, traffic, limit) => {
+  const run = play(scenario, `set workload off; set traffic ${traffic}`, 2.11);
+  expect((figureOf(run, id) as Illustration<Crowd>).facts.limit).toBe(limit);
+});
+
+test.each([
   ["6-scan", 1],
   ["6-scan-hashed", 4],
 ])("%s asks %i shards", (run, count) => {

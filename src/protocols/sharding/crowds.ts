@@ -52,6 +52,8 @@ export interface Crowd {
   readonly move: string | null;
   /** The news story that makes some keys popular. */
   readonly cause: "storm" | "panda" | null;
+  /** The highest percentage of the reads that the learner's task allows on one shard. */
+  readonly limit?: number | undefined;
 }
 
 function barsOf(keys: readonly number[], world: World): Crowd["bars"] {
@@ -178,6 +180,20 @@ function hallIn(loads: Loads, world: World): Illustration<Hall> {
 }
 
 export const crowd = { ...capacity, id: "crowd", read: () => [], plots: () => [], figure: crowdIn };
+/** Defines the crowd for a task, which has a limit for each kind of traffic. */
+const limitedCrowd = (id: string, limits: Readonly<Record<string, number>>) => ({
+  ...crowd,
+  id,
+  figure(loads: Loads, world: World): Illustration<Crowd> {
+    const picture = crowdIn(loads, world);
+    const limit = limits[world.settings.parameters["traffic"]!];
+    return { ...picture, facts: { ...picture.facts, limit } };
+  },
+});
+export const limitedCrowds = [
+  limitedCrowd("two-moves", { "hot-range": 35 }),
+  limitedCrowd("busy-week", { "hot-range": 38, salted: 45 }),
+];
 export const hall = { ...crowd, id: "hall", figure: hallIn };
 export const lobby = { ...crowd, id: "lobby", figure: lobbyIn };
 

@@ -65,7 +65,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
       )}
       {facts.counters.map((counter) => {
         const { id, percent, pandas } = counter;
-        const isSwamped = !isPlanning && percent >= SWAMPED;
+        const isOverLimit = percent > (facts.limit ?? Infinity);
+        const isSwamped = !isPlanning && (isOverLimit || percent >= SWAMPED);
+        const load = isOverLimit ? `${percent}% > ${facts.limit}%` : `${percent}%`;
         const mood = isSwamped
           ? "sad"
           : percent > 40 && !isPlanning
@@ -139,10 +141,10 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
             {!isForChild && (
               <Chip
                 y={floor}
-                text={isPlanning ? `${counter.size} keys` : `${percent}%`}
+                text={isPlanning ? `${counter.size} keys` : load}
                 hue={isSwamped ? "bad" : hueOfShard(id)}
                 look="solid"
-                size={isWide ? 19 : 14}
+                size={isWide ? 19 : isOverLimit ? 13 : 14}
               />
             )}
           </At>

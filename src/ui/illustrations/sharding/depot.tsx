@@ -186,6 +186,8 @@ function Picture(props: PictureProps<Depot>) {
     isPair
       ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 32 : 6))
       : (width * (i + 0.5)) / 4;
+  const hasRoomForStock = ({ ranges, rows }: Counter) =>
+    isPair ? isWide : ranges.length + rows.length < 3;
   const floor = booth + 12;
   const mapHeight = isWide ? 158 : 134;
   const [dirX, aliceX] = [directory / 2 + (isForChild ? 17 : 8), width / 2 - 4];
@@ -239,7 +241,7 @@ function Picture(props: PictureProps<Depot>) {
           hasFreeCorner={you !== counter.id}
           mood={deciding ? "neutral" : isHungry ? "sad" : moodOf(counter, isWide)}
         >
-          {(isWide || !isPair) && (!deciding || deciding === counter.id) && (
+          {hasRoomForStock(counter) && (!deciding || deciding === counter.id) && (
             <At y={booth - 37}>
               <Stock counter={counter} width={boothWidth} />
             </At>
