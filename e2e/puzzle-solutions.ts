@@ -369,7 +369,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Who hears “Hotel canceled”", "Flight"],
     ["Who hears “Flight canceled”", "Alice"],
   ],
-  "scatter-gather/shares": ["2.3", ["Divider 1", "12"]],
+  "scatter-gather/shares": ["2.3", ["Divider 1", "12"], ["Divider 2", "20"]],
   "session-guarantees/counter": [
     "3.4",
     ["The latest write from C", "2"],

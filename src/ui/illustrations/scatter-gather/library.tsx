@@ -143,6 +143,7 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
     const hasResponded = waits.some((wait) => wait.isCountedTwice)
       ? original !== null && !waits.at(i - 1)?.isCountedTwice
       : original !== null && original === answered && !isSpareAsked;
+    const isFar = leaf.roundTrip >= 1e6;
     const [tripX, tripY] = along(...ends, 0.72);
     // Books go on top of an envelope that they pass, and only the leading response shows its books.
     flying.sort(
@@ -177,7 +178,8 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           <Chip
             x={tripX}
             y={tripY}
-            text={`${leaf.roundTrip / 1e3} ms${isWide ? "\nround trip" : ""}`}
+            text={`${isFar ? seconds(leaf.roundTrip) : `${leaf.roundTrip / 1e3} ms`}${isWide ? "\nround trip" : ""}`}
+            hue={isFar ? "warning" : "gray"}
             size={isWide ? 16 : 13}
           />
         )}

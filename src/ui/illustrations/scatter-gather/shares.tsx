@@ -21,8 +21,8 @@ import { Room, shardHue } from "./parts/props.tsx";
 /** The milliseconds that each leaf spends on a book. */
 const LEAVES = [
   { emblem: "rocket", pace: 20 },
-  { emblem: "turtle", pace: 60 },
   { emblem: "bicycle", pace: 30 },
+  { emblem: "turtle", pace: 60 },
 ];
 const BOOKS = Array.from({ length: 24 }, (_, i) => i);
 /** The longest wait that meets the goal, and the longest that fits at the usual scale, in milliseconds. */
