@@ -34,6 +34,7 @@ test("an update that is lost with a wiped disk is reported", () => {
 test.each([
   ["set k never", 4.8],
   ["set k 2", null],
+  ["set k never; set boost 2", null],
   [`set k never; ${ISOLATE}; at 1.5s heal`, null],
   ["set k never; loss n3-n4 50%", null],
   ["set k never; latency all 2s", null],

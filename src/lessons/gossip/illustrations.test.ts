@@ -75,3 +75,14 @@ test("only k = 4 fills the house within the toy's budget of 110 pushes", () => {
   });
   expect(winners).toEqual([4]);
 });
+
+test("only a boost in round 6 gets everyone in before the doors close", () => {
+  const winners = [1, 2, 3, 4, 5, 6].filter((round) => {
+    const script = `seed 58; set members 20; set k never; rule anti-entropy off; at 1.1s set boost ${round}`;
+    const factsAt = (seconds: number) =>
+      (figureOf(play(scenario, script, seconds), "last-call") as Illustration<Crowd>).facts;
+    expect([factsAt(4.3).isOver, factsAt(4.45).isOver]).toEqual([false, true]);
+    return factsAt(4.45).fans.every(({ news }) => news);
+  });
+  expect(winners).toEqual([6]);
+});

@@ -48,6 +48,14 @@ export const parameters: readonly Parameter[] = [
     values: ["1", "2", "3", "4"].map((value) => ({ value, label: value })),
   },
   {
+    id: "boost",
+    label: "Boosted round",
+    help: "One round, counted from the start of the run’s first update, in which the fan-out is tripled.",
+    range: integerRange(0, 20),
+    values: [0, 1, 2, 3, 4, 5, 6].map((n) => ({ value: `${n}`, label: n ? `${n}` : "None" })),
+    excludeFromSearch: true,
+  },
+  {
     id: "k",
     label: "Stop after (k)",
     help: "How many contacts it takes for a node to stop spreading an update. The stopping rule says which ones count.",

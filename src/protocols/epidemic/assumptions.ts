@@ -10,7 +10,7 @@ import {
 } from "#sdk";
 import type { Setting } from "./published.ts";
 import { configIn } from "./selectors.ts";
-import { fanOutIn, limitIn, stopRuleIn, modeIn } from "./state.ts";
+import { boostIn, fanOutIn, limitIn, stopRuleIn, modeIn } from "./state.ts";
 
 /** Returns the inputs of the formulas. They use the loss rate of the link from n1 to n2 for all links. */
 export function settingIn({ nodes, settings, network }: World): Setting {
@@ -51,6 +51,7 @@ export function faultAmong(
 export function formulaFault(world: World): string | null {
   const { round, spread } = configIn(world);
   const { loss } = settingIn(world);
+  if (boostIn(world.settings) !== null) return "one round has a higher fan-out";
   if (loss === 1) return "every message is lost";
   for (const [from, to] of distinctLinks(world))
     if (world.network.link(from, to)!.conditions.loss !== loss)
@@ -65,7 +66,7 @@ export function formulaFault(world: World): string | null {
 /** Returns a string that changes whenever an input of the formulas other than k does. */
 export function settingKey(world: World): string {
   const { mode, fanOut, loss } = settingIn(world);
-  return [mode, fanOut, loss, stopRuleIn(world.settings)].join(" ");
+  return [mode, fanOut, boostIn(world.settings), loss, stopRuleIn(world.settings)].join(" ");
 }
 
 /** Records whether the formulas describe the newest update. */

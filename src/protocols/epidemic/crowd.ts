@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  MILLISECOND,
   ruleOn,
   type Illustration,
   type Micros,
@@ -37,7 +38,7 @@ export interface Audience {
   readonly fans: readonly Fan[];
   /** When the newest update was written, or null before the first one. */
   readonly newest: Micros | null;
-  /** Whether no one is spreading the update, no copy is in flight, and anti-entropy is off. */
+  /** Whether it's too late to hear: a deadline has passed, or the rumor is dead and anti-entropy is off. */
   readonly isOver: boolean;
 }
 
@@ -164,6 +165,27 @@ const crowdMetric = (
     };
   },
 });
+
+/** When the last message of round 6, the deadline in scene 2's exercise, has arrived. */
+const LAST_CALL = 4_350 * MILLISECOND;
+
+const lastCall: VisualMetric<readonly Call[]> = {
+  ...recorder,
+  id: "last-call",
+  figure(calls, world): Illustration<Crowd> | null {
+    const figure = crowdMetric("crowd", "round").figure?.(
+      calls,
+      world,
+    ) as Illustration<Crowd> | null;
+    return (
+      figure && {
+        ...figure,
+        title: "The doors close after round 6",
+        facts: { ...figure.facts, isOver: world.time >= LAST_CALL },
+      }
+    );
+  },
+};
 
 export interface Doubling {
   readonly first: NodeId;
@@ -357,6 +379,7 @@ export const illustrations = [
     "Still waiting, out of 1,000 fans",
     roundsMetric("tail", () => ({})),
   ),
+  lastCall,
   doubling,
   venues,
   bill,

@@ -87,7 +87,9 @@ function takeTurn(node: Member, infective: boolean): void {
   const pushes = infective && mode !== "pull";
   if (pushes || mode !== "push") {
     const message: EpidemicMessage = pushes ? { type: RUMOR, news: news! } : { type: "Ask", news };
-    for (const peer of peers.drawSome(random, state.fanOutIn(context))) node.send(peer, message);
+    const isBoosted = roundAt(config, node.monotonic - config.start) === state.boostIn(context);
+    const fanOut = state.fanOutIn(context) * (isBoosted ? 3 : 1);
+    for (const peer of peers.drawSome(random, fanOut)) node.send(peer, message);
   }
   const isDue = roundAt(config, node.monotonic) % config.antiEntropyPeriod === 0;
   if (isDue && ruleOn(context, state.ANTI_ENTROPY))

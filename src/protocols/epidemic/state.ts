@@ -94,6 +94,11 @@ export function fanOutIn({ parameters }: Parameters): number {
   return numberOf(parameters["fan-out"] ?? "1");
 }
 
+/** Returns the round, counted from the first update, in which the fan-out is tripled, or null if there is none. */
+export function boostIn({ parameters }: Parameters): number | null {
+  return numberOf(parameters["boost"] ?? "0") || null;
+}
+
 /** Returns the stopping rule's k, or null if members never stop. */
 export function limitIn({ parameters }: Parameters): number | null {
   const k = parameters["k"] ?? "never";

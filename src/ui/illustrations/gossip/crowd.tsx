@@ -10,8 +10,6 @@ import {
   Explained,
   hueOf,
   SCENERY,
-  Scenery,
-  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -21,12 +19,13 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { BOOST, Boost } from "./parts/Boost.tsx";
 import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
-import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
 import { ORDER, placesOf } from "./parts/places.ts";
 import { describePlaybook, Playbook } from "./parts/Playbook.tsx";
 import { Remark } from "./parts/Remark.tsx";
+import { TownMap } from "./parts/TownMap.tsx";
 import { Turnout } from "./parts/Turnout.tsx";
 
 type Props = PictureProps<Crowd>;
@@ -85,7 +84,7 @@ function Trace(props: { call: Call; isNamed: boolean; from: Point; to: Point; be
           />
         </>
       ) : (
-        <g opacity={0.3}>
+        <g opacity={0.42}>
           <Arrow {...path} width={1.5} />
         </g>
       );
@@ -194,7 +193,9 @@ function Messages(props: Props) {
     facts.fans.every(({ news }) => news) &&
     calls.every(({ result }) => result !== "lost");
   const isDecided = flying.length === 0 && (isComplete || facts.winner !== null);
-  if ((isIdle || isDecided) && !isFew && !dialFor(FAN_OUT)) return <Turnout {...props} />;
+  const isStageClear = facts.isOver || !dialFor(BOOST);
+  const isEnded = isIdle || isDecided || (facts.isOver && flying.length === 0);
+  if (isEnded && !isFew && isStageClear) return <Turnout {...props} />;
   const font = isWide ? 17 : 13;
   const peers = facts.fans.length - 1;
   return (
@@ -239,7 +240,7 @@ function Messages(props: Props) {
       {hasCount && !isComplete && (
         <Chip
           x={cx}
-          y={dialFor(FAN_OUT) ? cy - 24 : cy}
+          y={dialFor(BOOST) ? cy - 24 : cy}
           text={`${wasted} of ${calls.length} messages wasted`}
           width={isWide ? 240 : 184}
           size={font}
@@ -348,25 +349,15 @@ function Picture(props: Props) {
   const answered = pushes.filter((push) => !unanswered.includes(push));
   return (
     <g>
-      <Scenery
+      <rect
         width={width}
         height={height}
         rx={14}
-        fill={isForChild ? SCENERY.sky : SCENERY.wall}
+        style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
       />
-      <rect
-        x={cx - ix - 8}
-        y={cy - iy}
-        width={2 * ix + 16}
-        height={2 * iy + 16}
-        rx={0.7 * iy}
-        strokeWidth={5}
-        style={{
-          fill: isForChild ? SURFACE : SCENERY.paper,
-          stroke: isForChild ? tint("blue", 0.25) : SCENERY.sand,
-        }}
-      />
-
+      <At x={cx - ix - 8} y={cy - iy}>
+        <TownMap width={2 * ix + 16} height={2 * iy + 16} />
+      </At>
       {!isFew && <Tally {...props} />}
       {player && (
         <At x={cx} y={22}>
@@ -418,9 +409,11 @@ function Picture(props: Props) {
         <Messages {...props} />
       )}
       <Remark {...props} round={roundAt(props)} />
-      <At x={cx - (width > 500 ? 180 : 110)} y={cy + 0.35 * iy}>
-        <FanOut pitch={width > 500 ? 66 : 36} size={width > 500 ? 34 : 17} hasPlate />
-      </At>
+      {!facts.isOver && (
+        <At x={cx} y={cy + iy - (width > 500 ? 40 : 28)}>
+          <Boost round={roundAt(props)} isWide={width > 500} />
+        </At>
+      )}
     </g>
   );
 }

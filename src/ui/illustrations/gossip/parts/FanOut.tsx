@@ -2,11 +2,9 @@
 import {
   Arrow,
   At,
-  FAINT,
   Handle,
   Head,
   hueOf,
-  SURFACE,
   Text,
   useEnvironment,
   type Point,
@@ -17,14 +15,12 @@ export const FAN_OUT = "set fan-out";
 interface FanOutProps {
   readonly pitch: number;
   readonly size: number;
-  /** Puts the row on a plate, for a picture whose arrows pass behind it. */
-  readonly hasPlate?: boolean;
   /** Stripes the arrows with the color of a question, for push-pull. */
   readonly alsoAsks?: boolean;
 }
 
 /** Draws the row to the right of the origin, and nothing unless the learner can change the fan-out. */
-export function FanOut({ pitch, size, hasPlate, alsoAsks }: FanOutProps) {
+export function FanOut({ pitch, size, alsoAsks }: FanOutProps) {
   const { dialFor, isForChild } = useEnvironment();
   const dial = dialFor(FAN_OUT);
   if (!dial) return null;
@@ -34,16 +30,6 @@ export function FanOut({ pitch, size, hasPlate, alsoAsks }: FanOutProps) {
   const labelX = (stops.at(-1)! + 0.5) * pitch + 18;
   return (
     <>
-      {hasPlate && (
-        <rect
-          x={-size}
-          y={-size / 2 - 24}
-          width={labelX + size + 68}
-          height={size + 32}
-          rx={10}
-          style={{ fill: SURFACE, stroke: FAINT }}
-        />
-      )}
       <Head look={0} size={size} mood="happy" />
       {stops.map((slot) => (
         <At key={slot} opacity={slot <= value ? 1 : 0.2}>

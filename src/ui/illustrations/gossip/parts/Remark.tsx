@@ -23,6 +23,11 @@ function remarkIn({ fans, calls, focus, view }: Crowd, round: number, isForChild
     recent.every(({ result }) => result === "wasted")
   )
     return { id: missed[0]!.id, text: "Hello?" };
+  // A dying rumor reaches one more fan after a crash.
+  const lucky = recent.find(({ result }) => result === "news");
+  const isDying = 2 * fans.filter(({ state }) => state === "removed").length > fans.length;
+  if (lucky && isDying && !isForChild && fans.some(({ state }) => state === "down"))
+    return { id: lucky.to, text: `${lucky.city}? Phew!` };
   const quitter = fans.find(({ id, state }) => id === focus && state === "removed");
   return quitter ? { id: quitter.id, text: "I’ll stop." } : null;
 }
@@ -62,7 +67,9 @@ export function Remark({ round, ...props }: PictureProps<Crowd> & { readonly rou
   if (
     !remark ||
     isFew ||
-    props.messages.some(({ fate, from }) => fate === "flying" && from === remark.id)
+    props.messages.some(
+      ({ fate, from, label }) => fate === "flying" && from === remark.id && label !== "new to me",
+    )
   )
     return null;
   const [x, y] = edge(remark.id);

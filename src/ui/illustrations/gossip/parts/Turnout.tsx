@@ -3,6 +3,7 @@ import type { Crowd } from "../../../../protocols/epidemic/crowd.ts";
 import {
   At,
   Bubble,
+  Chip,
   Emblem,
   hueOf,
   Person,
@@ -26,14 +27,20 @@ export function Turnout(props: PictureProps<Crowd>) {
   if (city === undefined || (view === "start" && !isWide && !isForChild)) return null;
   const [scale, size] = isWide ? [1.2, 20] : [0.72, 13];
   const [isFull, isEmpty] = [coming === fans.length, isOver && 2 * coming < fans.length];
+  const missing = isOver && !isEmpty ? fans.length - coming : 0;
   const greeting =
     (winner && `This one’s for ${winner}!`) ||
     (isFull && "A full house!") ||
-    (isEmpty && `Hello, ${city}! …Hello?`);
+    (isEmpty && `Hello, ${city}! …Hello?`) ||
+    (missing > 0 && "Who’s missing?");
   return (
     <At x={cx + (view === "start" ? 70 : 0)} y={cy + 0.55 * iy}>
       <At scale={scale}>
-        {isForChild ? <Snowman /> : <Stage hue={hueOf(city)} isOpen isEmpty={isEmpty} />}
+        {isForChild ? (
+          <Snowman />
+        ) : (
+          <Stage hue={hueOf(city)} isOpen isEmpty={isEmpty || missing > 0} />
+        )}
         {isFull &&
           [-1, 1].map((side) => (
             <g key={side} transform={`scale(${side} 1)`}>
@@ -48,7 +55,16 @@ export function Turnout(props: PictureProps<Crowd>) {
         )}
       </At>
       {!isForChild && greeting && <Bubble y={-80 * scale} text={greeting} size={size} />}
-      {!isForChild && (
+      {!isForChild && missing > 0 && (
+        <Chip
+          y={1.2 * size}
+          text={`${missing} ${missing === 1 ? "fan misses" : "fans miss"} the show`}
+          hue="bad"
+          look="solid"
+          size={size}
+        />
+      )}
+      {!isForChild && missing === 0 && (
         <Text
           y={1.2 * size}
           text={`Headed to ${city}: ${coming} of ${fans.length} fans`}
