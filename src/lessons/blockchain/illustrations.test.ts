@@ -77,3 +77,12 @@ test("editing any payment changes the Merkle root", () => {
   const { facts } = figureOf(play(scenario, "2-lottery.txt", 0), "merkle") as Illustration<Merkle>;
   expect(new Set([facts.levels, ...facts.edits].map((levels) => levels[0]![0])).size).toBe(5);
 });
+
+test("the miners are linked in the ring that the fork exercise draws", () => {
+  const { miners, hasRing } = factsAt("3-challenge", 3.6, "cabled");
+  expect(hasRing).toBe(true);
+  for (const [i, { neighbors }] of miners.entries())
+    expect(neighbors.filter((id) => miners.some((one) => one.id === id)).toSorted()).toEqual(
+      [miners.at(i - 1)!.id, miners[(i + 1) % miners.length]!.id].toSorted(),
+    );
+});

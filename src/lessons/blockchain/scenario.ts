@@ -36,7 +36,14 @@ import { merkle } from "../../protocols/nakamoto/merkle.ts";
 import { minerNode } from "../../protocols/nakamoto/miner.ts";
 import type { PeerConfig } from "../../protocols/nakamoto/peer.ts";
 import { shopNode, type ShopConfig } from "../../protocols/nakamoto/shop.ts";
-import { labTown, ledger, lottery, published, town } from "../../protocols/nakamoto/town.ts";
+import {
+  cabled,
+  labTown,
+  ledger,
+  lottery,
+  published,
+  town,
+} from "../../protocols/nakamoto/town.ts";
 import { nakamotoLegend, nakamotoRenderers } from "../../protocols/nakamoto/view.ts";
 import { ATTACKER, MINER, SHOP } from "../../protocols/nakamoto/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -186,6 +193,7 @@ export const scenario = lesson({
     health,
     blockTree,
     town,
+    cabled,
     labTown,
     ledger,
     published,

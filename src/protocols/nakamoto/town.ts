@@ -54,6 +54,8 @@ export interface Town {
   readonly won?: readonly number[];
   /** What takes the chain's place: the miners' tickets, or an imaginary election. */
   readonly contest?: "lottery" | "election";
+  /** Whether the cables that join the miners in a ring are drawn. */
+  readonly hasRing?: true;
   /** The final challenge's times of day. */
   readonly day?: { readonly dawn: Micros; readonly dusk: Micros };
   readonly blocks: readonly TreeBlock[];
@@ -180,6 +182,10 @@ export const viewOf = (
 });
 
 export const town = viewOf("town", (facts) => pictureOf("The blockchain", facts));
+
+export const cabled = viewOf("cabled", (facts) =>
+  pictureOf("Whose block reaches m1 first?", { ...facts, hasRing: true }),
+);
 
 /** Leaves out the attacker's secret blocks. */
 export const published = viewOf("published", (facts) =>

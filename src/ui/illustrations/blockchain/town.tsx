@@ -511,6 +511,18 @@ function Picture(picture: PictureProps<Town>) {
           </At>
         );
       })}
+      {facts.hasRing && (
+        // One loop runs behind the row of miners, and back from the last one to the first.
+        <rect
+          x={4}
+          y={middle}
+          width={mines - 1}
+          height={height - middle - (isWide ? 14 : 7)}
+          rx={isWide ? 12 : 6}
+          strokeWidth={isWide ? 5 : 3}
+          style={{ fill: "none", stroke: EDGE }}
+        />
+      )}
       {miners.map((miner, i) => (
         <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
           {won && (
@@ -546,6 +558,7 @@ function Picture(picture: PictureProps<Town>) {
       {isWide &&
         !links &&
         !day &&
+        !facts.hasRing &&
         !isForChild &&
         you === null &&
         !miners.some((_, i) => isCutOff(i)) && (
