@@ -7,7 +7,6 @@ import {
   Emblem,
   Person,
   SCENERY,
-  Scenery,
   Text,
   useEnvironment,
   type Drawing,
@@ -41,7 +40,7 @@ function Hall({ day, guests, isUndecided, width, height }: HallProps) {
   return (
     <At opacity={guests.length > 0 ? 1 : 0.6}>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
-        <Scenery x={-half} width={width} height={height} rx={6} fill={SCENERY.night} />
+        <rect x={-half} width={width} height={height} rx={6} style={{ fill: SCENERY.night }} />
         {guests.length > 0 && (
           <path
             d={`M-10 10 h20 L${0.7 * half} ${stage} H${-0.7 * half} Z`}
@@ -135,7 +134,7 @@ function Picture(props: PictureProps<Concerts>) {
   const hall = (width - left) / DAYS.length;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       {DAYS.map((day, i) => (
         <At key={day} x={left + (i + 0.5) * hall} y={top + 3}>
           <Hall

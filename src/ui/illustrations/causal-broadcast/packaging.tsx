@@ -54,8 +54,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const track = 0.87 * height;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
-      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wall} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.sand} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.15 * width} y={floor}>
         <Person

@@ -71,7 +71,7 @@ function Backdrop(props: Props) {
   );
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
       <path
         d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}

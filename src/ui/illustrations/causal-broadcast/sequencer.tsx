@@ -49,7 +49,7 @@ function Picture({ width, height }: PictureProps<null>) {
     setOrder(isDone || order.includes(idea) ? [idea] : [...order, idea]);
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
       <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} isStacked={!isWide} />
       <At x={middle} y={8}>

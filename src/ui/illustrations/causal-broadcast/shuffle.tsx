@@ -33,7 +33,7 @@ function Picture({ width, height }: PictureProps<null>) {
     setChat((before) => before.filter((one) => one !== line).toSpliced(place, 0, line));
   return (
     <>
-      <Scenery width={width} height={height} fill={isSolved ? SCENERY.dawn : SCENERY.sky} />
+      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
       <Scenery y={0.89 * height} width={width} height={height} fill={SCENERY.wood} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
 
