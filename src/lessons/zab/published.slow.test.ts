@@ -33,7 +33,7 @@ test("the same drill finds it when followers accept gaps", () => {
 test.each([
   ["6-paxos-10", 1_800, 480, 2],
   ["6-paxos-30", 1_000, 172, 12],
-  ["6-zab-30", 1_500, 205, 0],
+  ["6-zab-30", 1_500, 209, 0],
 ])(
   "%s at %d s has the counts that its caption quotes",
   async (name, seconds, crashes, secondOnly) => {

@@ -268,7 +268,7 @@ export const watches = fixedPicture("watches", {
   title: "Who should watch which znode?",
 });
 
-const PHASES = ["discovery", "synchronisation", "broadcast"];
+const PHASES = ["discovery", "synchronization", "broadcast"];
 /** The rule that each phase exists to keep. */
 const RULES = [LATEST, SYNC, null];
 

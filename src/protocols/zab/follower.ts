@@ -45,7 +45,7 @@ export function synchronize(
   const { currentEpoch, history: own } = node.context;
   if (history && (epoch > currentEpoch || compare(lastZxid(history), lastZxid(own)) > 0)) {
     adopt(node, history);
-    node.log("synchronised", { leader: from, epoch });
+    node.log("synchronized", { leader: from, epoch });
   }
   node.assign({ ...UNATTACHED, leader: from, acceptedEpoch: epoch, currentEpoch: epoch });
   node.reply({ type: "AckLeader", epoch, zxid: lastZxid(node.context.history) });

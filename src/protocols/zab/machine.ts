@@ -161,11 +161,11 @@ export const serverNode = machine({
     },
     discovery: {
       entry: action(leader.beginEpoch),
-      always: { guard: "quorum", target: "synchronisation" },
+      always: { guard: "quorum", target: "synchronization" },
       on: { AckEpoch: { guard: "accepted epoch", actions: action(leader.compareHistory) } },
       after: { retryInterval: retry(leader.offerEpoch), quorumTimeout: "looking" },
     },
-    synchronisation: {
+    synchronization: {
       entry: action(leader.beginSynchronization),
       always: { guard: "quorum is synchronized", target: "broadcast" },
       on: { AckLeader: { guard: "current epoch", actions: action(leader.countAck) } },

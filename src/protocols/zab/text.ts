@@ -40,7 +40,7 @@ export const logEvents = {
     expert: `${node} starts epoch ${epoch} from ${source === node ? "its own history" : `${source}’s history`}, which ${last.epoch === 0 ? "is empty" : `ends with ${formatZxid(last)}`}.`,
     source: DISCOVERY,
   }),
-  synchronised: (node, { epoch, leader }: OfLeader) => ({
+  synchronized: (node, { epoch, leader }: OfLeader) => ({
     label: "synchronized",
     eli5: `${node} copies ${leader}’s tower.`,
     expert: `${node} stores ${leader}’s history for epoch ${epoch}.`,

@@ -74,7 +74,7 @@ const stateStyles = {
   looking: { role: "looking", tone: "follower", shape: "dashed", ring: "electionTimeout" },
   election: { ...candidate, role: "election" },
   discovery: { ...candidate, role: "discovery" },
-  synchronisation: { ...candidate, role: "sync" },
+  synchronization: { ...candidate, role: "sync" },
   stopped: stoppedStyle,
 } satisfies Record<string, StateStyle>;
 
@@ -112,7 +112,7 @@ const PHASES: Readonly<Record<string, string>> = {
   joining: "catching up",
   election: "election",
   discovery: "discovery",
-  synchronisation: "synchronizing",
+  synchronization: "synchronizing",
   stopped: "stopped",
 };
 

@@ -155,7 +155,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isUp = (id: string) => booths.find((one) => one.id === id)?.state !== "down";
   const isInCharge = (id: string) =>
     booths.some(
-      (one) => one.id === id && ["discovery", "synchronisation", "broadcast"].includes(one.state),
+      (one) => one.id === id && ["discovery", "synchronization", "broadcast"].includes(one.state),
     );
   const isSettled = ({ label, to }: Traveler) =>
     CLIENTS.includes(to)

@@ -31,7 +31,7 @@ const STATUS: Readonly<Record<string, string>> = {
   discovery: "candidate",
   joining: "joining",
   following: "follower",
-  synchronisation: "synchronizing",
+  synchronization: "synchronizing",
   broadcast: "leader",
 };
 
@@ -150,7 +150,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
   const { isForChild, you, nameOf, nodeOf, isLab, isPlanning } = useEnvironment();
   const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
-  const isRising = ["election", "discovery", "synchronisation"].includes(state);
+  const isRising = ["election", "discovery", "synchronization"].includes(state);
   const hue = isDown ? "gray" : leads ? "orange" : isRising ? "purple" : "blue";
   const [left, floor] = [-width / 2, height - COUNTER];
   const pitch = (floor - AWNING - 4) / seats;

@@ -5,7 +5,7 @@ import type { Traveler } from "../../kit/index.ts";
 /** Returns whether a server has yet to adopt a history, so that it can't know who sits where. */
 export const isUninformed = (viewer: string | null, { booths }: BoxOffice): boolean =>
   booths.some(
-    ({ id, state }) => id === viewer && !["synchronisation", "broadcast"].includes(state),
+    ({ id, state }) => id === viewer && !["synchronization", "broadcast"].includes(state),
   );
 
 /** Returns whether the viewer can't know what a server holds. */
