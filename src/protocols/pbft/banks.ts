@@ -52,6 +52,8 @@ export interface Banks {
   readonly isLab: boolean;
   /** How much the picture shows: just the logs, the votes too, or also the views and their timers. */
   readonly detail: "logs" | "votes" | "views";
+  /** Whether the three phases' letters are drawn, even though the banks show only their logs. */
+  readonly showsPhases?: boolean;
   /** If it's set, the picture features the letters between these replicas. */
   readonly between?: readonly NodeId[];
   /** If it's set, the picture features this phase's letters, and keeps them after they arrive. */
@@ -116,7 +118,9 @@ const DOWN = {
 export function banksIn(
   world: World,
   isLab: boolean,
-  look: Pick<Banks, "detail" | "between" | "phase" | "isForging"> = { detail: "views" },
+  look: Pick<Banks, "detail" | "between" | "phase" | "isForging" | "showsPhases"> = {
+    detail: "views",
+  },
 ): Illustration<Banks> {
   const nodes = replicas.all(world).slice(0, SHOWN);
   const executed = nodes
@@ -178,6 +182,9 @@ const example = (topic: Example["topic"], title: string) =>
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
   figureMetric("logs", (world) => banksIn(world, false, { detail: "logs" })),
+  figureMetric("logs-and-phases", (world) =>
+    banksIn(world, false, { detail: "logs", showsPhases: true }),
+  ),
   figureMetric("votes", (world) => banksIn(world, false, { detail: "votes" })),
   figureMetric("banks", (world) => banksIn(world, false)),
   figureMetric("c-and-d", (world) =>

@@ -107,7 +107,9 @@ function Picture(picture: PictureProps<Banks>) {
     .filter(({ from, to }) => doors.has(from) && doors.has(to))
     // The phases have no names until PBFT is introduced.
     .map((one) =>
-      detail === "logs" ? { ...one, label: one.label.replace("pre-prepare ", "") } : one,
+      detail === "logs" && !facts.showsPhases
+        ? { ...one, label: one.label.replace("pre-prepare ", "") }
+        : one,
     );
   const bankOf = (id: string) => banks.find((bank) => bank.id === id);
   const isFooled = !isLab && nodeOf("c1")?.outcomes?.latest.note === "(fooled)";
@@ -210,6 +212,8 @@ function Picture(picture: PictureProps<Banks>) {
     !isSealed(one) &&
     !isOnLink(one.from, one.to) &&
     !covered.some(({ id }) => id === one.id);
+  // To pick the banks that complain, the learner has to see which ones can reach each other.
+  const isPickingBanks = !isChallenge && banks.some(({ id }) => actionOn({ type: "node", id }));
   const stall = isPlanning ? dialFor("set stall") : null;
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   return (
@@ -275,6 +279,7 @@ function Picture(picture: PictureProps<Banks>) {
             bend={k === 1 ? DIAGONAL : 0}
             isBare={
               !isLab &&
+              !isPickingBanks &&
               (!!isForging || letters.length + faint.length > 0) &&
               !actionOn({ type: "link", from: a, to: b })
             }

@@ -84,7 +84,7 @@ function Picture({ facts: { id, offers, signed, gold }, width, height }: Picture
                 y={64}
                 text={place}
                 hue={hueOf(place)}
-                look={place === gold ? "solid" : "gone"}
+                look={place === gold ? "solid" : digest === signed?.digest ? "soft" : "gone"}
               />
             </>
           )}

@@ -14,14 +14,14 @@ export const hueOfLetter = ({ value }: Traveler): Hue =>
 
 /** Returns the letters that can change something that the picture shows. */
 function relevant({
-  facts: { banks, detail },
+  facts: { banks, detail, showsPhases },
   messages,
 }: PictureProps<Banks>): readonly Traveler[] {
   // A backup that trusts the primary still sends its votes, but nothing depends on them.
   const isTrusting = banks.every(({ prepares }) => prepares.needs === 0);
   const ignored = isTrusting
     ? ["prepare", "commit", "ok"]
-    : detail === "logs"
+    : detail === "logs" && !showsPhases
       ? ["pre-prepare", "prepare", "commit"]
       : [];
   if (banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
