@@ -20,7 +20,7 @@ import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { Land } from "./parts/Scenery.tsx";
 import { SLOWED, Snail } from "./parts/Snail.tsx";
-import { Legs, Service, Step } from "./parts/Stops.tsx";
+import { Legs, Price, Service, Step } from "./parts/Stops.tsx";
 import { isBusy } from "./parts/traffic.ts";
 
 function Backdrop(props: PictureProps<Agency>) {
@@ -172,9 +172,9 @@ function Letter(props: PictureProps<Agency>) {
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
   const { isFull, isPair, hasRoad } = layoutOf(props);
-  const { you } = useEnvironment();
+  const { you, isPlanning } = useEnvironment();
   const Paper = facts.entries && you === null ? Log : Receipt;
-  const Progress = facts.isLab ? Legs : Step;
+  const Progress = facts.isLab ? Legs : isPlanning ? Price : Step;
   return (
     <>
       <Backdrop {...props} />

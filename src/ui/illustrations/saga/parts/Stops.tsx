@@ -216,6 +216,13 @@ export function Step({ index, ...props }: Props) {
   );
 }
 
+/** Draws what one booking costs, which the final challenge's plan depends on. */
+export function Price({ index, ...props }: Props) {
+  const { xOf, isNarrow } = layoutOf(props);
+  const text = `$${props.facts.stops[index]!.price} each`;
+  return <Text x={xOf(index)} y={props.height - ROAD / 2} text={text} size={isNarrow ? 15 : 18} />;
+}
+
 /** Draws one step of each traveler's latest trip, on that traveler's own track. A canceled one points back. */
 export function Legs({ index, ...props }: Props) {
   const { xOf, column } = layoutOf(props);
