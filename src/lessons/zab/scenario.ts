@@ -120,7 +120,7 @@ const serverNames = (names: readonly string[]) =>
 
 export const scenario = lesson({
   id: "zab",
-  version: 2,
+  version: 3,
   ...ensemble(3),
   variant: (choices) => ({
     ...ensemble(Number(choices["servers"])),
