@@ -233,6 +233,7 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
   await page.evaluate(() => window.netsplit.do("drift bob 2"));
   await lab.goTo(60);
   await expect(reader.caption).toContainText("That didn’t work.");
+  await expect(reader.caption).toMatchAriaSnapshot("- status: /^Not quite/");
 });
 
 /** Returns a link to a copy of the lock lesson that has its clock and latency exercises on the canvas. */

@@ -9,6 +9,7 @@ import { Text } from "./Text.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useHasFailed } from "./use-has-failed.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
+import verdict from "./Verdict.module.css";
 
 /** If a solution’s moves all come within this many simulated µs of the start, their timing doesn’t matter. */
 const SOON = 500_000;
@@ -62,7 +63,10 @@ export function ExerciseControls() {
   };
   return (
     <div className={styles.under}>
-      <div className={styles.outcome} data-outcome={met ? "solved" : failed ? "failed" : undefined}>
+      <div
+        className={`${styles.outcome} ${verdict.tagged}`}
+        data-outcome={met ? "solved" : failed ? "failed" : undefined}
+      >
         {failed && <Lightbulb aria-hidden="true" />}
         <div role="status">
           {hint ? <Text html={hint.text} /> : message()}

@@ -9,6 +9,7 @@ import bar from "./SceneCaption.module.css";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 import { useRoleOnCanvas } from "./use-role-on-canvas.ts";
+import verdict from "./Verdict.module.css";
 
 /** Matches a setup and a question that each fit on a line of a wide stage, but that don't fit together. */
 const SETUP = /^(?=.{76})(.{20,70}[.?!]”?) (?=[A-Z].{9,70}$)/;
@@ -39,7 +40,7 @@ export function RolePlayControls() {
       : undefined;
   return (
     <div className={bar.under}>
-      <div className={styles.prompt} data-outcome={outcome}>
+      <div className={`${styles.prompt} ${verdict.tagged}`} data-outcome={outcome}>
         {outcome === "right" && <Check aria-hidden="true" />}
         {outcome === "failed" && <Lightbulb aria-hidden="true" />}
         <div role="status" aria-busy={!settled}>
