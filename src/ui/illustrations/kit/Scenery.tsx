@@ -24,7 +24,7 @@ const TEXTURES: Readonly<Record<string, Texture>> = {
   ],
   [SCENERY.water]: [143, 104, scatter("q5 3 9-2 4 5 9 2-4 6-9 1-5 5-9-1"), LIGHT],
   [SCENERY.sand]: [137, 101, scatter("a2 1.4 0 1 0 .1 0m7 4a1 1 0 1 0 .1 0"), DARK],
-  [SCENERY.wall]: [44, 40, "M0 0h22v40H0z", "light-dark(#ffffff52, #ffffff06)"],
+  [SCENERY.wall]: [44, 40, "M0 0h22v40H0z", "light-dark(#ffffff29, #ffffff04)"],
   [SCENERY.wood]: [150, 44, "M0 21h150v1H0zm0 22h150v1H0zM40 0h1v21h-1zm75 22h1v21h-1z", DARK],
   [SCENERY.stone]: [
     64,
