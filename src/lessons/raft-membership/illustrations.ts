@@ -343,5 +343,5 @@ export const illustrations = [
     name: "raft-membership/comeback",
     title: "How many copies stop a comeback?",
   }),
-  fixedPicture("heckler", { name: "raft-membership/heckler", title: "With no defense" }),
+  fixedPicture("heckler", { name: "raft-membership/heckler", title: "Keep a leader" }),
 ];

@@ -79,7 +79,7 @@ function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Ph
   const width = fullWidth / scale;
   return (
     <g transform={`scale(${scale})`}>
-      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.sky} />
+      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.paper} />
       <rect
         x={REIGNS[0].to * width}
         y={24}

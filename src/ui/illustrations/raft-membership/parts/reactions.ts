@@ -26,9 +26,13 @@ export const isBacker = ({ id }: Member, { councils, marksBackers }: Assembly): 
   marksBackers && councils.some(({ backers }) => backers.includes(id));
 
 /** Returns whether a server is catching up, or hasn't yet received the list that makes it a voter. */
-export const isJoining = ({ id, isLearner, lists }: Member, { councils }: Assembly): boolean =>
+export const isJoining = (
+  { id, isLearner, lists, change }: Member,
+  { councils }: Assembly,
+): boolean =>
   isLearner ||
   (lists.length > 0 &&
+    !change &&
     !lists.flat().includes(id) &&
     councils.some(({ voters }) => voters.includes(id)));
 
