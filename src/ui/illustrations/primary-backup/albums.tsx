@@ -283,11 +283,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             album.erased > 0 && (
               <At
                 key={album.id}
-                x={width > 500 ? right + (i === 1 ? 46 : 66) : right + 20}
+                x={width > 500 ? right + [66, 46, 94][i]! : right + 20}
                 y={row(i) - 8}
               >
-                {/* The middle bin has to fit between its album and the outer cable. */}
-                <Bin photos={facts.lost.slice(0, 2)} size={width <= 500 ? 28 : i === 1 ? 50 : 70} />
+                {/* The middle bin has to fit inside the outer cable, and the last one outside it. */}
+                <Bin photos={facts.lost.slice(0, 2)} size={width <= 500 ? 28 : i > 0 ? 50 : 70} />
               </At>
             ),
         )}

@@ -50,6 +50,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
     .filter(({ label, fate }) => fate === "flying" || !hasPrimary || !/^seal/i.test(label));
   const verdict = hub === "op" && verdictOf(facts);
   const upload = screens["c1"]?.photo === TIMED ? screens["c1"] : undefined;
+  const isAlone = saved.some(({ photo, copies }) => photo === TIMED && copies < 2);
   const remark =
     isWide &&
     screens["c2"] &&
@@ -130,7 +131,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Roads>) 
         </At>
       ) : (
         <At x={0.72 * width} y={row(0)}>
-          <Stopwatch upload={upload} time={time} size={isWide ? 72 : 42} />
+          <Stopwatch upload={upload} isAlone={isAlone} time={time} size={isWide ? 72 : 42} />
         </At>
       )}
       {verdict && (

@@ -8,7 +8,6 @@ export const photoIn = ({ label }: Traveler) =>
 
 const SHORTER: readonly (readonly [RegExp, string])[] = [
   [/^done$/, "Saved"],
-  [/^get cover$/, "cover?"],
   [/^get back cover$/, "back?"],
   [/^has \d+.*/, "got it"],
   [/^Seal, epoch \d+/, "seal"],
@@ -23,7 +22,9 @@ const shorten = (message: Traveler, isRoomy: boolean): Traveler => ({
   value: message.label.endsWith("full log") ? undefined : message.value,
   label: SHORTER.reduce(
     (label, [long, short]) => label.replace(long, short),
-    message.label.replace(/^sealed, has (\d+).*/, `${message.from}${isRoomy ? " has" : ":"} $1`),
+    message.label
+      .replace(/^sealed, has (\d+).*/, `${message.from}${isRoomy ? " has" : ":"} $1`)
+      .replace(/^get cover$/, isRoomy ? "cover?" : "get"),
   ),
 });
 
