@@ -156,7 +156,7 @@ export const scenario = lesson({
     asModeled: (operation) =>
       operation.f === "delete" ? { ...operation, f: "write", value: null } : operation,
   },
-  keys: [...keys, "e", "n", "c", "h"],
+  keys: [...keys, "e", "n", "c", "h", "a", "i", "k"],
   legend,
   presets: definePresets(presetTexts, {
     "miss-a-write": (world) => ["cut n1-n2", "client c1 write f Oslo", afterMs(world, 600, "heal")],

@@ -22,10 +22,13 @@ export type Keyed = Row & { readonly key: string };
 
 /** The customers whose addresses are in the rows that the lesson’s story follows. */
 export const CUSTOMERS = new Map([
+  ["a", "Ann"],
   ["c", "Cy"],
   ["e", "Eve"],
   ["f", "Fay"],
   ["h", "Hal"],
+  ["i", "Ida"],
+  ["k", "Kim"],
   ["m", "Max"],
   ["n", "Ned"],
 ]);

@@ -83,7 +83,7 @@ function Row({
             ) : (
               <Emblem name="zzz" y={-10} size={1.8 * font} />
             ))}
-          <Text y={1.3 * font} text={note} hue={hue} size={font} />
+          <Text y={(step === 2 ? 0.5 : 1.3) * font} text={note} hue={hue} size={font} />
         </At>
       )}
     </At>

@@ -94,9 +94,10 @@ function Rows(props: Props & { readonly top: number }) {
           <Clickable
             subject={{ type: "request", request: `c1 write ${name[0]!.toLowerCase()} Oslo` }}
             x={-23}
-            y={-3}
+            // A phone's card is too small to tap, so its area includes the leaf above it.
+            y={isWide ? -3 : -54}
             width={46}
-            height={isWide ? 76 : 27}
+            height={76}
           />
         </At>
       ))}
@@ -210,12 +211,12 @@ function Picture(props: Props) {
           )}
         </At>
       ))}
-      {facts.view === "both" && isWide && (
+      {facts.view === "both" && (
         <Text
           x={width / 2}
-          y={first + 76}
-          text={`${forks.filter(({ verdict }) => verdict === "bad").length} of ${forks.length} hashes differ`}
-          size={19}
+          y={first + (isWide ? 76 : 52)}
+          text={`${forks.filter(({ verdict }) => verdict === "bad").length} of ${forks.length}${isWide ? " " : "\n"}hashes differ`}
+          size={isWide ? 19 : 14}
         />
       )}
       {facts.view === "compared" && isWide && compared.length > 1 && (
