@@ -170,6 +170,17 @@ export const armies = figureMetric("armies", (world): Illustration<Siege> => ({
   facts: siegeIn(world),
 }));
 
+export const muster = figureMetric("muster", (world): Illustration<Siege> | null =>
+  world.nodes.length > MAX_GENERALS
+    ? null
+    : {
+        type: "illustration",
+        name: "byzantine-generals/muster",
+        title: "Do they stay together?",
+        facts: siegeIn(world),
+      },
+);
+
 export const cockpit = figureMetric("cockpit", (world): Illustration<Siege> => ({
   type: "illustration",
   name: "byzantine-generals/plane",
@@ -186,20 +197,14 @@ export const failures = figureMetric("failures", (world): Illustration<Siege> =>
 
 export interface Puppets {
   readonly ids: readonly NodeId[];
-  /** Whether the third puppeteer is a traitor. */
-  readonly hasTraitor: boolean;
 }
 
-const puppetsMetric = (id: string, hasTraitor: boolean) =>
-  figureMetric(id, ({ nodes }): Illustration<Puppets> => ({
-    type: "illustration",
-    name: "byzantine-generals/pairs",
-    title: "What if six generals were enough?",
-    facts: { ids: nodes.slice(0, 6).map(({ spec }) => spec.id), hasTraitor },
-  }));
-
-export const puppets = puppetsMetric("puppets", false);
-export const pairs = puppetsMetric("pairs", true);
+export const pairs = figureMetric("pairs", ({ nodes }): Illustration<Puppets> => ({
+  type: "illustration",
+  name: "byzantine-generals/pairs",
+  title: "What if six generals were enough?",
+  facts: { ids: nodes.slice(0, 3).map(({ spec }) => spec.id) },
+}));
 
 interface Branch {
   readonly about: NodeId;

@@ -40,6 +40,7 @@ function Picture({
   const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
   // In a role-play, the learner sees the traitors only once their lieutenant has decided.
   const exposed = you === null || (obeys && deciding === null) ? traitors : [];
+  const isFooled = !traitors.includes(order.from) && obeys !== null && obeys !== order.plan;
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -139,7 +140,7 @@ function Picture({
         y={floor}
         size={person}
         hasHorns={false}
-        mood={obeys ? "happy" : "neutral"}
+        mood={isFooled ? "worried" : obeys ? "happy" : "neutral"}
       />
       <Chip
         x={width / 2 + person / 2}

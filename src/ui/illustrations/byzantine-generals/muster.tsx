@@ -1,0 +1,94 @@
+/** A whole army in one row, and where its loyal troops end up. It's low enough to show for two runs. */
+import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
+import {
+  At,
+  Chip,
+  Crown,
+  SCENERY,
+  Scenery,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { City, HUES, Officer, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+
+/** `spread` is the distance between the generals, and `props` is the scenery's scale. */
+const WIDE = { spread: 78, row: 46, person: 56, token: 26, props: 0.85 };
+const NARROW = { spread: 49, row: 36, person: 40, token: 20, props: 0.55 };
+
+function Picture({
+  facts: { commander, lieutenants, outcome },
+  width,
+  height,
+}: PictureProps<Siege>) {
+  const isWide = width > 500;
+  const { spread, row, person, token, props } = isWide ? WIDE : NARROW;
+  const generals = [commander, ...lieutenants];
+  const xOf = (i: number) => width / 2 + spread * (i - (generals.length - 1) / 2);
+  const loyal = generals.filter(({ isTraitor }) => !isTraitor);
+  const ground = height - 10;
+  return (
+    <g>
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      <Scenery width={width} height={row + 0.2 * person} rx={12} fill={SCENERY.sky} />
+      <At x={60 * props} y={ground} scale={props}>
+        <Village />
+      </At>
+      <At x={width - 72 * props} y={ground} scale={props}>
+        <City isTaken={outcome === "victory"} />
+      </At>
+      {generals.map((general, i) => {
+        const { id, isTraitor, obeys } = general;
+        const plan = outcome && obeys;
+        const rank = loyal.filter((one) => one.obeys === obeys).indexOf(general);
+        const offset = (164 + 56 * rank) * props;
+        const x = plan === "attack" ? width - offset : plan ? offset - 20 * props : xOf(i);
+        return (
+          <g key={id}>
+            {!isTraitor && (
+              <At x={x} y={ground} scale={props}>
+                <Troops
+                  id={id}
+                  hue={plan ? HUES[plan] : "gray"}
+                  hasFallen={outcome === "split" && plan === "attack"}
+                />
+              </At>
+            )}
+            <At x={xOf(i)} y={row}>
+              <Officer
+                id={id}
+                size={person}
+                hasHorns={isTraitor}
+                mood={!outcome ? "neutral" : isTraitor === (outcome === "split") ? "happy" : "sad"}
+              />
+              {i === 0 && <Crown y={-0.56 * person} size={0.36 * person} />}
+              {!isTraitor && <Token y={person / 2 + token / 4} plan={obeys} size={token} />}
+            </At>
+          </g>
+        );
+      })}
+      {outcome && (
+        <Chip
+          {...VERDICTS[outcome]}
+          x={width - Math.max(46, 72 * props)}
+          y={ground - 104 * props}
+          look="solid"
+          size={isWide ? 15 : 13}
+        />
+      )}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 190],
+    [360, 170],
+  ],
+  describe: ({ facts: { commander, lieutenants } }) =>
+    [commander, ...lieutenants]
+      .map(({ id, isTraitor, obeys }) =>
+        isTraitor ? `${id} is a traitor.` : `${id} ${obeys ?? "wait"}s.`,
+      )
+      .join(" "),
+  Picture,
+} satisfies Drawing<Siege>;
