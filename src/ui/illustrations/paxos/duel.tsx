@@ -34,7 +34,7 @@ function Picture({ facts: { bidders, batch }, width, height, time }: PictureProp
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sky} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       {bidders.map(({ id, state, ballots, hasWaited }, i) => {
         const inward = i === 0 ? 1 : -1;
         const isWaiting = state === "backingOff";

@@ -167,7 +167,7 @@ function Picture(props: PictureProps<Factory>) {
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {hasBelt && (
         <>
-          <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sky} />
+          <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
           {isPlanning && (
             <At y={floor}>
               <Starts width={width} height={height - floor} />

@@ -23,6 +23,9 @@ import { Fruit } from "./parts/Fruit.tsx";
 /** A podium stops growing at this ballot. */
 const TALLEST = 4;
 
+/** The fruit that the exercise asks for. */
+const ORDER = "kiwi";
+
 function Picture({
   facts: { acceptors, proposers },
   width,
@@ -32,6 +35,7 @@ function Picture({
   const { id, promises, highest, proposal, state, wants } = proposers.at(-1)!;
   const scale = width > 500 ? 1.35 : 1;
   const made = state === "done" ? proposal : null;
+  const isWrong = proposal !== null && proposal !== ORDER;
   const home: Point = [width / 2, 0.74 * height];
   return (
     <g>
@@ -60,7 +64,7 @@ function Picture({
                 from={foot}
                 to={home}
                 gap={12}
-                hue={isWinner ? "good" : "gray"}
+                hue={isWinner ? hueOf(proposal) : "gray"}
                 width={isWinner ? 5 : 2}
               />
             )}
@@ -90,7 +94,22 @@ function Picture({
           </g>
         );
       })}
-      <Person id={id} x={home[0]} y={0.87 * height} size={64 * scale} />
+      <Person
+        id={id}
+        x={home[0]}
+        y={0.87 * height}
+        size={64 * scale}
+        mood={isWrong ? "worried" : undefined}
+      />
+      <Chip
+        x={width - 10}
+        y={28 * scale}
+        anchor="end"
+        text={isWrong ? `Order: ${ORDER},\nnot ${proposal}!` : `Order: ${ORDER}`}
+        hue={isWrong ? "bad" : hueOf(ORDER)}
+        look="solid"
+        size={14 * scale}
+      />
       <Chip
         x={0.4 * width}
         y={0.87 * height}
@@ -100,7 +119,7 @@ function Picture({
         size={14 * scale}
       />
       <At x={0.59 * width} y={height - 22}>
-        <Batch batch={{ label: made, jam: made }} width={0.4 * width} scale={1} />
+        <Batch batch={{ label: made, jam: made }} width={0.4 * width} scale={1} order={ORDER} />
       </At>
     </g>
   );

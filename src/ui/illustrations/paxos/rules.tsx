@@ -39,7 +39,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [scale, size] = width > 500 ? [2.7, 19] : [1.7, 13];
   return (
     <g>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={width / 2} y={20} size={13} />
       {RULES.map(({ name, rule, label, jam, complaint }, i) => (
         <At key={name} x={(width * (i + 0.5)) / RULES.length}>

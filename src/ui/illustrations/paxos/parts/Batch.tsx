@@ -32,6 +32,12 @@ const OUTCOMES = {
     text: "Ship it!",
     child: ["partying-face", "Yum!"],
   },
+  unwanted: {
+    hue: "bad",
+    emblem: "delivery-truck",
+    text: "Wrong!",
+    child: ["thinking-face", "Oops!"],
+  },
   recalled: {
     hue: "bad",
     emblem: "ambulance",
@@ -97,16 +103,19 @@ interface BatchProps {
   readonly batch: Facts;
   readonly width: number;
   readonly scale: number;
+  /** The only fruit that the customer will take. */
+  readonly order?: string;
 }
 
 /** Draws the belt from the origin to the right, with the jars on top and the batch's fate at its end. */
-export function Batch({ batch, width, scale }: BatchProps) {
+export function Batch({ batch, width, scale, order }: BatchProps) {
   const { isForChild } = useEnvironment();
   const { label, jam } = batch;
   // A child's pot needs no label, so one fruit is enough.
   const isReady = isForChild ? label || jam : label && jam;
   const isMixed = label && jam && label !== jam;
-  const outcome = OUTCOMES[isMixed ? "recalled" : isReady ? "shipped" : "waiting"];
+  const whenReady = order === undefined || jam === order ? "shipped" : "unwanted";
+  const outcome = OUTCOMES[isMixed ? "recalled" : isReady ? whenReady : "waiting"];
   const [emblem, text] = isForChild
     ? outcome.child
     : [outcome.emblem, jam && !label ? "No labels" : outcome.text];
