@@ -273,6 +273,6 @@ export const games = [
 export const defenses = figureMetric("defenses", (): Illustration<object> => ({
   type: "illustration",
   name: "split-brain/defenses",
-  title: "Three defenses",
+  title: "Four defenses",
   facts: {},
 }));

@@ -1,4 +1,4 @@
-/** The three defenses, each with a reminder of the scene that introduced it. */
+/** The four defenses, each with a reminder of the scene that introduced it. */
 import {
   At,
   Bubble,
@@ -10,6 +10,7 @@ import {
   SCENERY,
   Scenery,
   Text,
+  Timer,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -35,6 +36,16 @@ function Vote() {
   );
 }
 
+function Expiry() {
+  return (
+    <>
+      <Machine id="A" x={-82} y={8} width={50} />
+      <Timer x={82} y={12} left={0} hue="bad" size={44} />
+      <Bubble x={-50} y={0} side="right" text="Time’s up!" size={13} />
+    </>
+  );
+}
+
 function Unplugging() {
   return (
     <>
@@ -46,7 +57,7 @@ function Unplugging() {
         <Emblem name="electric-plug" size={38} />
       </At>
       <Emblem name="robot" x={82} y={10} size={54} />
-      <Bubble x={54} y={-20} side="left" text="Sorry, A!" size={13} />
+      <Bubble x={54} y={-14} side="left" text="Sorry, A!" size={13} />
     </>
   );
 }
@@ -77,15 +88,16 @@ function Fence() {
 
 const DEFENSES = [
   { name: "A majority", stops: "two winners in one epoch", Scene: Vote },
-  { name: "STONITH", stops: "the old primary’s new writes", Scene: Unplugging },
+  { name: "A lease", stops: "a primary that checks the time", Scene: Expiry },
+  { name: "STONITH", stops: "one that froze after checking", Scene: Unplugging },
   { name: "A fencing token", stops: "even its writes in flight", Scene: Fence },
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
-  const half = height / 6 - 3;
-  const [size, scale] = width > 500 ? [20, 1.6] : [13, 1];
+  const half = height / 8 - 2;
+  const [size, scale] = width > 500 ? [19, 1.25] : [13, 1];
   return DEFENSES.map(({ name, stops, Scene }, i) => (
-    <At key={name} y={(height * (i + 0.5)) / 3}>
+    <At key={name} y={(height * (i + 0.5)) / 4}>
       <Scenery y={-half} width={width} height={2 * half} rx={12} fill={SCENERY.wall} />
       <Scenery
         y={30 * scale}
@@ -94,13 +106,13 @@ function Picture({ width, height }: PictureProps<object>) {
         rx={10}
         fill={SCENERY.grass}
       />
-      <Text x={size} y={-2.1 * size} anchor="start" text={name} size={1.2 * size} />
+      <Text x={size} y={-2 * size} anchor="start" text={name} size={1.2 * size} />
       <Text
         x={size}
         y={4}
         anchor="start"
         text={`stops ${stops}`}
-        max={0.32 * width}
+        max={0.34 * width}
         size={size}
         weight={500}
       />

@@ -20,7 +20,7 @@ import { Throne } from "./parts/Throne.tsx";
 
 /** The servers' places, as fractions of the picture. */
 const PLACES: readonly Point[] = [
-  [0.5, 0.17],
+  [0.5, 0.2],
   [0.15, 0.36],
   [0.29, 0.75],
   [0.71, 0.75],
@@ -39,18 +39,21 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
   const running = all.filter(({ keeper }) => keeper.role !== "down");
   const isVacant = facts.every(({ role }) => role !== "primary");
   const majority = Math.floor(all.length / 2) + 1;
+  const reachOf = (a: (typeof all)[number]) =>
+    running.filter((b) => a === b || !isCutEitherWay(a.keeper.id, b.keeper.id));
+  // A side includes its neighbors' neighbors, but a candidate gets votes only over its own links.
   const sides = running
-    .map((a) => running.filter((b) => a === b || !isCutEitherWay(a.keeper.id, b.keeper.id)))
+    .map((a) => running.filter((b) => reachOf(a).some((via) => reachOf(via).includes(b))))
     .filter((side, i) => side[0] === running[i] && side.length < running.length)
     .map((side) => ({
       points: side.map(({ x, y }) => `${x} ${y}`).join(" L"),
       votes: side.length,
-      hue: side.length >= majority ? ("good" as const) : ("warning" as const),
+      hue: side.length >= majority ? ("bad" as const) : ("warning" as const),
       x: side.reduce((sum, { x }) => sum + x, 0) / side.length,
-      // A lone server's tally goes under it, and a large side's stays above the bottom row.
+      // A lone server's tally goes under it.
       y:
         side.reduce((sum, { y }) => sum + y, 0) / side.length +
-        (side.length === 1 ? 0.94 * body.height : side.length === 2 ? 8 : -20),
+        (side.length === 1 ? 0.94 * body.height : 8),
     }));
   return (
     <>
@@ -79,9 +82,9 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
           );
         }),
       )}
-      {isWide && isVacant && (
+      {isWide && isVacant && sides.length > 0 && (
         <At x={width / 2} y={0.75 * height}>
-          <Throne isAbandoned={sides.length > 0 && sides.every(({ votes }) => votes < majority)} />
+          <Throne isAbandoned={sides.every(({ votes }) => votes < majority)} />
         </At>
       )}
       {all.map(({ keeper, x, y }) => (
@@ -104,6 +107,8 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
           </Clickable>
           {isWide &&
             keeper.role === "asking" &&
+            // The top server has no room for a bubble.
+            y > height / 4 &&
             (y < height / 2 ? (
               <Bubble y={-46} text="Vote for me!" size={16} />
             ) : (
@@ -119,9 +124,9 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
       {sides.map(({ points, votes, hue, x, y }) => (
         <Chip
           key={points}
-          x={x}
-          // The bottom pair's tally moves up to clear the throne.
-          y={isWide && votes === 2 && y > 0.7 * height ? y - 84 : y}
+          // A large side's tally moves toward the middle to clear its servers.
+          x={votes > 2 ? (x + width / 2) / 2 : x}
+          y={votes > 2 ? (y + height / 2) / 2 : y}
           text={
             isWide
               ? `${votes} ${votes === 1 ? "vote" : "votes"}, needs ${majority}`
