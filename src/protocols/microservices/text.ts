@@ -180,7 +180,10 @@ export const parameters: readonly Parameter[] = [
     id: "timeout",
     label: "Timeout",
     help: "How long the shop waits for the response to each call.",
-    values: ["10", "5", "1"].map((seconds) => ({ value: `${seconds}s`, label: `${seconds} s` })),
+    values: [
+      ...["10", "5", "1"].map((seconds) => ({ value: `${seconds}s`, label: `${seconds} s` })),
+      { value: "250ms", label: "0.25 s" },
+    ],
     range: { min: "100ms", max: "30s" },
   },
   {

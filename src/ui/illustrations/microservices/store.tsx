@@ -18,7 +18,7 @@ import { Clerk } from "./parts/Clerk.tsx";
 import { cordTo, placeOnCord } from "./parts/cord.ts";
 import { Customers, isQuiet } from "./parts/Customers.tsx";
 import { Passes } from "./parts/Passes.tsx";
-import { Timeout } from "./parts/Plan.tsx";
+import { Timeout, TimeoutSlider } from "./parts/Plan.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 import { Stall } from "./parts/Stall.tsx";
 
@@ -170,11 +170,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       ))}
-      {isChallenge && (
-        <At x={(exit[0] + stallX) / 2} y={5}>
-          <Timeout timeout={timeout} isWide={isWide} />
-        </At>
-      )}
+      <At x={(exit[0] + stallX) / 2} y={5}>
+        {isChallenge && <Timeout timeout={timeout} isWide={isWide} />}
+        {!isChallenge && isWide && <TimeoutSlider width={stallX - exit[0] - 56} />}
+      </At>
       {flying.map((message) => {
         const isCall = message.from === "shop";
         const service = isCall ? message.to : message.from;

@@ -180,6 +180,15 @@ export function Customers(props: Props) {
           size={size}
         />
       )}
+      {!isScored && !isLab && orders > 1 && failedOrders === 0 && paidOrders < orders && (
+        <Chip
+          y={0.88 * height}
+          text={`${orders - paidOrders} of ${orders}\norders\n${isRoomy ? "timed out" : "unsure"}`}
+          hue="bad"
+          look="solid"
+          size={size}
+        />
+      )}
       {!isScored && orders > 1 && failedOrders > 0 && (
         <Chip
           y={0.88 * height}

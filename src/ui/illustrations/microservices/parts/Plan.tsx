@@ -1,4 +1,4 @@
-/** The final challenge's controls for the timeout and the queues. */
+/** The controls for the timeout and the queues. */
 import {
   Chip,
   Clickable,
@@ -35,6 +35,20 @@ export function Timeout({
       <Timer y={1.5 * size} size={2 * size} left={timeout / LONGEST} />
       <Text y={3.25 * size} text={`${isWide ? "Timeout " : ""}${timeout / SECOND} s`} size={size} />
     </Clickable>
+  );
+}
+
+/** Draws an exercise's timeout as a slider that hangs from the origin, with its choices evenly spaced. */
+export function TimeoutSlider({ width }: { readonly width: number }) {
+  const dial = useEnvironment().dialFor("set timeout");
+  if (!dial) return null;
+  const stops = dial.stops.toSorted((a, b) => a - b);
+  const xOf = (timeout: number) => width * (stops.indexOf(timeout) / (stops.length - 1) - 0.5);
+  return (
+    <>
+      <Text y={14} text={`Timeout: ${dial.value / SECOND} s`} hue="blue" size={16} />
+      <Handle setting="set timeout" at={(timeout) => [xOf(timeout), 40]} />
+    </>
   );
 }
 
