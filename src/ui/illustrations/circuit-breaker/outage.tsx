@@ -2,7 +2,6 @@
 import type { Outage } from "../../../protocols/circuit-breaker/outage.ts";
 import {
   At,
-  Chip,
   color,
   EDGE,
   Emblem,
@@ -11,7 +10,6 @@ import {
   Head,
   Mark,
   SCENERY,
-  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -36,7 +34,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
   const { phases, shoppers, froze, resumed, openTime, failedTrials, needless } = facts;
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [size, head, margin] = isWide ? [17, 27, 18] : [13, 15, 10];
+  const [size, head, margin] = isWide ? [17, 24, 18] : [13, 13, 10];
   const xOf = (t: number) => margin + ((width - 2 * margin) * Math.min(t, LENGTH)) / LENGTH;
   const band = (from: number, to: number) => ({
     x: xOf(from),
@@ -51,7 +49,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
   const thaw = resumed ?? time;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
       {Object.entries(ROWS).map(([result, { y, label, fill }]) => (
         <At key={result} y={y * height}>
           <rect width={width} height={0.17 * height} style={{ fill }} />
@@ -85,7 +83,10 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
           return (
             <g key={i}>
               <rect {...area} style={{ fill: tint(hue, 0.3), stroke: color(hue) }} />
-              {state !== "halfOpen" && area.width > 2.1 * size && (
+              {!isWide && state !== "halfOpen" && area.width > 4 * size && (
+                <Text x={area.x + area.width / 2} text={name} size={size} />
+              )}
+              {isWide && state !== "halfOpen" && area.width > 2.1 * size && (
                 <At x={area.x + area.width / 2}>
                   <At
                     x={(hasName ? -3.1 : -0.7) * size}
@@ -117,7 +118,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
                 <Mark
                   kind={hasFailed ? "cross" : "check"}
                   x={xOf((trial.from + from) / 2)}
-                  size={head}
+                  size={isWide ? head : 15}
                 />
               </Explained>
             )
@@ -148,7 +149,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
           <Head
             key={arrived}
             x={xOf(arrived)}
-            y={(ROWS[result].y + 0.09 + 0.042 * (place % 2)) * height}
+            y={(ROWS[result].y + 0.092 + 0.042 * (place % 2)) * height}
             look={place}
             size={head}
             mood={isNeedless ? "sad" : ROWS[result].mood}
@@ -156,23 +157,23 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
         );
       })}
       {needless > 0 && (
-        <Chip
-          x={width - 6}
-          y={ROWS.rejected.y * height + 0.6 * size}
+        <Text
+          x={width - margin}
+          y={ROWS.rejected.y * height + 0.8 * size}
           anchor="end"
           text={`${needless} ${isForChild ? "turned away" : "rejected"} for no reason`}
           hue="bad"
-          size={isWide ? 15 : 13}
+          size={size}
         />
       )}
       {failedTrials > 0 && (
-        <Chip
-          x={width - 6}
-          y={ROWS.timedOut.y * height + size}
+        <Text
+          x={width - margin}
+          y={ROWS.timedOut.y * height + 0.8 * size}
           anchor="end"
           text={`${failedTrials} failed ${isForChild ? "test" : "trial"}${failedTrials > 1 ? "s" : ""}`}
           hue="bad"
-          size={isWide ? 15 : 13}
+          size={size}
         />
       )}
     </>

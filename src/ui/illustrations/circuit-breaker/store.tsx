@@ -350,7 +350,7 @@ export default {
   ],
   describe: ({ facts: { queued, clients }, deciding, plan }) =>
     plan
-      ? "Below the store, a row of envelopes sets the retries, and buttons turn the breaker and the budget on or off."
+      ? "Below the store, a row of envelopes sets the retries, and buttons set the breaker and the budget."
       : `${deciding ? "" : `Attempts in the queue: ${queued}. `}Requests waiting at c1: ${clients[0]!.waiting}.`,
   Picture,
 } satisfies Drawing<Store>;

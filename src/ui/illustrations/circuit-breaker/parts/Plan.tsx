@@ -9,24 +9,25 @@ import {
   Text,
   type PictureProps,
 } from "../../kit/index.ts";
-import { hueFor } from "./Charts.tsx";
+import { hueFor, SECOND } from "./Charts.tsx";
 import { attemptsLabel, DEMAND } from "./Demand.tsx";
 
 /** The row has room for the handle and seven attempts, because final-challenge.md offers up to six retries. */
 const PLACES = 8;
 
 /** Draws the controls below the origin, as a panel or as a single line. */
-export function Plan({ facts: { retries, clients }, width, height }: PictureProps<Store>) {
+export function Plan({ facts: { retries, clients, config }, width, height }: PictureProps<Store>) {
   const { breaker, budget } = clients[0]!;
   const isPanel = height > DEMAND;
-  const [button, size] = width > 500 ? [124, 17] : [80, 13];
+  const [button, size] = width > 500 ? [130, 17] : [94, 13];
   const left = isPanel ? 12 : 5.4 * size;
   const pitch = (width - 2 * button - 26 - left) / PLACES;
   const row = isPanel ? 0.12 * height : 0;
   const tall = isPanel ? height - 24 : height - 3;
+  const openTime = `${config.sleepWindow / SECOND} s`;
   const defenses = [
-    { label: "Breaker", emblem: "high-voltage", isOn: breaker !== null },
-    { label: "Budget", emblem: "coin", isOn: budget !== null },
+    { label: "Breaker", emblem: "high-voltage", isOn: breaker !== null, value: openTime },
+    { label: "Budget", emblem: "coin", isOn: budget !== null, value: "on" },
   ];
   return (
     <At y={height / 2 + (isPanel ? 0 : 3)}>
@@ -43,7 +44,7 @@ export function Plan({ facts: { retries, clients }, width, height }: PictureProp
           />
         ))}
       </g>
-      {defenses.map(({ label, emblem, isOn }, i) => (
+      {defenses.map(({ label, emblem, isOn, value }, i) => (
         <At key={label} x={width - 4 - (1.5 - i) * (button + 6)}>
           <Clickable
             subject={{ type: "choice", label }}
@@ -57,7 +58,7 @@ export function Plan({ facts: { retries, clients }, width, height }: PictureProp
                 <Emblem name={emblem} size={0.5 * tall} />
               </At>
             )}
-            <Text y={2.2 * row} text={`${label} ${isOn ? "on" : "off"}`} size={size} />
+            <Text y={2.2 * row} text={`${label} ${isOn ? value : "off"}`} size={size} />
           </Clickable>
         </At>
       ))}
