@@ -40,12 +40,14 @@ interface TrackProps {
   /** The distance between the track's three rows. */
   readonly row: number;
   readonly xOf: (time: number) => number;
+  readonly isPastDeadline: boolean;
 }
 
-function Track({ outage, time, width, row, xOf }: TrackProps) {
+function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
   const { isForChild, dialFor } = useEnvironment();
   const { member, kind, from, to, countdown, verdict } = outage;
   const isMistake = kind === "paused" && verdict?.isOut === true;
+  const isOverdue = isPastDeadline && kind === "crashed" && !verdict;
   const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;
   const mood = kind === "crashed" ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
   // The mark moves up to make room for the handle, and on a phone, for the child's longer label.
@@ -53,7 +55,7 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
   const size = Math.min(76, 1.7 * row);
   const silence = Math.max(4, xOf(to ?? time) - xOf(from));
   const result = !verdict
-    ? ""
+    ? "Still in: too slow!"
     : isMistake
       ? isForChild
         ? "Oops, crossed off!"
@@ -134,13 +136,13 @@ function Track({ outage, time, width, row, xOf }: TrackProps) {
           />
         </g>
       )}
-      {verdict && (
+      {(verdict || isOverdue) && (
         <Chip
           x={width > 500 ? xOf(DEADLINE) - 12 : width - 10}
           y={0.8 * row}
           anchor="end"
           text={result}
-          hue={isMistake ? "bad" : "good"}
+          hue={isMistake || isOverdue ? "bad" : "good"}
           look="solid"
           size={width > 500 ? 15 : 13}
         />
@@ -191,7 +193,7 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       />
       {isTall && (
         <path
-          d={`M${xOf(DEADLINE)} 34 V${height - 30}`}
+          d={`M${xOf(DEADLINE)} 12 V${height - 30}`}
           strokeWidth={2.5}
           strokeDasharray="7 7"
           style={{ stroke: color("gray") }}
@@ -220,13 +222,20 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       ))}
       {outages.map((outage, i) => (
         <At key={outage.member} y={top + track * i}>
-          <Track outage={outage} time={time} width={width} row={row} xOf={xOf} />
+          <Track
+            outage={outage}
+            time={time}
+            width={width}
+            row={row}
+            xOf={xOf}
+            isPastDeadline={isTall && time >= DEADLINE}
+          />
         </At>
       ))}
       {isTall && (
         <Chip
           x={width - 12}
-          y={22}
+          y={track - 1}
           anchor="end"
           text={`Deadline: ${seconds(DEADLINE)}`}
           size={13}

@@ -125,12 +125,12 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
             anchor="start"
             size={size}
             hue={HUES[status]}
-            text={`${isNew && status === "alive" ? "New " : ""}${accused.id} ${STATUS_NAMES[status]}`}
+            text={`They say: ${isNew && status === "alive" ? "New " : ""}${accused.id} ${STATUS_NAMES[status]}`}
           />
         </g>
       ))}
       {isNew && jurors.every(({ entry }) => entry.isNew) && (
-        <At x={0.4 * width} y={mats.at(-1)!.y + heading / 2 - 2}>
+        <At x={0.47 * width} y={mats.at(-1)!.y + heading / 2 - 2}>
           <Head id={accused.id} size={0.7 * heading} mood="asleep" />
           <Text
             x={1.2 * size}
