@@ -48,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
   const xOf = (i: number) => left + (i + 0.5) * column;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <rect
         x={frame}
         y={frame}

@@ -62,7 +62,7 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
   const edge = width / 2 - 0.6 * person;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       {rows.map(({ id, readers, waitsFor }, side) => {
         const sign = side === 0 ? -1 : 1;
         const [from, to] = [sign * (edge - 0.45 * person), sign * (card / 2 + font)];

@@ -100,7 +100,7 @@ function Picture({ facts, width, height }: PictureProps<Nights>) {
   const hasWrong = schedules.some(({ isWrong }) => isWrong);
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Text
         x={12}
         y={1.15 * size}

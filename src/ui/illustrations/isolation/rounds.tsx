@@ -92,7 +92,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const isFooled = seen.some(({ length }) => length !== 1);
   return (
     <>
-      <Scenery width={width} height={height} fill={isWon ? SCENERY.dawn : SCENERY.sky} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       <rect
         y={0.62 * height}
         width={width}

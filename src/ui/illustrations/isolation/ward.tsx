@@ -13,7 +13,6 @@ import {
   Mark,
   Person,
   SCENERY,
-  Scenery,
   Speech,
   SURFACE,
   Text,
@@ -435,8 +434,21 @@ function Picture(props: Props) {
     );
   return (
     <>
-      <Scenery width={width} height={height} fill={isAbandoned(facts) ? SCENERY.night : wall} />
-      <Scenery x={left} y={top} width={width - left} height={height - top} fill={SCENERY.sand} />
+      <rect
+        width={width}
+        height={height}
+        style={{ fill: isAbandoned(facts) ? SCENERY.night : wall }}
+      />
+      <rect
+        x={left}
+        y={top}
+        width={width - left}
+        height={height - top}
+        style={{ fill: SCENERY.wall }}
+      />
+      {!isStrip && (
+        <path d={`M0 ${floor} H${width}`} strokeWidth={6} style={{ stroke: SCENERY.metal }} />
+      )}
       {desk > 0 && (
         <>
           <At x={middle} y={beds}>
