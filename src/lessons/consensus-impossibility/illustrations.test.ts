@@ -103,3 +103,8 @@ test.each([2, 2.07, 2.12, 2.19])("the time-lapse shows the same votes at %d s", 
   const hikers = [1, 1, 0].map((value) => ({ value, step: "voting", straggler: null }));
   expect(figure("time-lapse", "3-hostile", seconds)).toMatchObject({ facts: { hikers } });
 });
+
+test("the helicopter stays at the cabin when the survivors decide on the bridge", () => {
+  const run = play(scenario, "set repeat off; set scheduler hostile; at 1.11s crash n1", 3);
+  expect(figureOf(run, "cabin-mountain")).toMatchObject({ facts: { landing: 1, decisions: [0] } });
+});

@@ -38,6 +38,7 @@ import {
 } from "../../protocols/consensus-impossibility/metrics.ts";
 import {
   bobsMountain,
+  cabinMountain,
   calmMountain,
   inboxes,
   labMountain,
@@ -106,6 +107,7 @@ export const scenario = lesson({
     stormyMountain,
     timeLapse,
     bobsMountain,
+    cabinMountain,
     calmMountain,
     inboxes,
     labMountain,

@@ -38,6 +38,8 @@ export interface Mountain {
   readonly fallback: Bit | "coin" | null;
   /** When the blizzard hits, if there's one, and how long the hikers wait for a straggler, in ms, if the learner sets that. */
   readonly blizzard?: { readonly at: Micros; readonly wait?: number };
+  /** The only place where the helicopter can land, if an exercise asks for one. */
+  readonly landing?: Bit;
   /** The picture shows only what this hiker knows. */
   readonly viewer?: NodeId;
   /** The picture shows only how each round starts, without texts or timers. */
@@ -155,10 +157,16 @@ export const timeLapse = roundsFigure("time-lapse", (rounds, world): Illustratio
   };
 });
 
-/** Has the signpost, but doesn't blame the scheduler for a paused phone. */
+/** Has the signpost and a helicopter at the bridge, but doesn't blame the scheduler for a paused phone. */
 export const calmMountain = roundsFigure("calm-mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
-  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [] } };
+  return { ...picture, facts: { ...picture.facts, isHostile: false, delayed: [], landing: 0 } };
+});
+
+/** Has the helicopter waiting at the cabin. */
+export const cabinMountain = roundsFigure("cabin-mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, facts: { ...picture.facts, landing: 1 } };
 });
 
 /** Keeps the other phones hidden between two of Bob's decisions on one trip. */

@@ -7,7 +7,6 @@ import {
   Handle,
   Head,
   Person,
-  SCENERY,
   Scenery,
   Text,
   tint,
@@ -42,7 +41,7 @@ function Picture({ facts: { hikers, links }, width, height, messages }: PictureP
           width={width}
           height={pitch - 4}
           rx={12}
-          fill={i % 2 === 0 ? SCENERY.sky : tint("blue", 0.07)}
+          fill={tint("blue", i % 2 === 0 ? 0.14 : 0.07)}
         />
         {width > 500 &&
           [20, 126].map((x) => (

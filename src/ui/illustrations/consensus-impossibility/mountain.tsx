@@ -28,7 +28,7 @@ import { Delays } from "./parts/Delays.tsx";
 import { layoutFor, WIDE, type Layout } from "./parts/layout.ts";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
 import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Tent } from "./parts/Places.tsx";
-import { doCoinsMatch, remarkOn } from "./parts/remarks.ts";
+import { doCoinsMatch, hasGoneWrong, remarkOn } from "./parts/remarks.ts";
 import { SNOW, Snowman } from "./parts/Snowman.tsx";
 import { Deliveries, Texts } from "./parts/Texts.tsx";
 
@@ -118,16 +118,17 @@ function Landscape({
           ({ hasArrived, value }) => deciding === null && hasArrived && value === bit,
         );
         const isAgreed = arrivals.length > 1 && decisions.length === 1;
+        const hasHelicopter = facts.landing === undefined ? isAgreed : facts.landing === bit;
         return (
           <At key={bit} x={bit === 1 ? 80 * props : width - 80 * props} y={horizon}>
             <At scale={props}>
               {bit === 1 ? <Cabin /> : <Bridge />}
-              <At y={isAgreed ? -104 : -120} opacity={isAgreed ? 1 : 0}>
+              <At y={hasHelicopter ? -104 : -120} opacity={hasHelicopter ? 1 : 0}>
                 <Emblem name="helicopter" size={70} />
               </At>
             </At>
             <Text y={18} text={nameOf(bit)} hue={hueFor(bit)} size={props < 1 ? 13 : 16} />
-            {arrivals.length > 0 && decisions.length > 1 && (
+            {arrivals.length > 0 && hasGoneWrong(facts) && (
               <Mark kind="alert" y={-92 * props} size={30} />
             )}
           </At>
@@ -231,7 +232,7 @@ function Picture(given: PictureProps<Mountain>) {
   const canJoke = layout === WIDE && !isLab;
   const moodOf = ({ id, step, round }: Hiker): Mood => {
     if (nodeOf(id)?.status !== "up") return "asleep";
-    if (step === "decided") return facts.decisions.length > 1 ? "sad" : "happy";
+    if (step === "decided") return hasGoneWrong(facts) ? "sad" : "happy";
     return (round >= LONG && !isMatch) || isSnowedIn ? "worried" : "neutral";
   };
   return (
@@ -284,7 +285,7 @@ function Picture(given: PictureProps<Mountain>) {
               as="Scheduler: the network as an adversary, which delays the texts that it grabs"
               forChild="Mail carrier: he makes letters late"
             >
-              <Imp isBeaten={isDecided || isMatch} />
+              <Imp isBeaten={(isDecided && !hasGoneWrong(facts)) || isMatch} />
             </Explained>
             {isSnowedIn &&
               (isDecided ? (

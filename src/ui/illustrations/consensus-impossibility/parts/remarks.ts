@@ -4,10 +4,15 @@ import type { Mountain } from "../../../../protocols/consensus-impossibility/mou
 export const doCoinsMatch = ({ hikers }: Mountain): boolean =>
   hikers.every(({ hasFlipped, value }) => hasFlipped && value === hikers[0]?.value);
 
+/** Tells whether the hikers split up or missed the helicopter. */
+export const hasGoneWrong = ({ decisions, landing }: Mountain): boolean =>
+  decisions.some((bit) => bit !== (landing ?? decisions[0]));
+
 /** Returns what the scheduler says about the run, if anything. */
 export function remarkOn(facts: Mountain, isSnowedIn: boolean, hasCrash: boolean): string | null {
   if (facts.decisions.length === 0)
     return isSnowedIn ? "No rush. I have cocoa." : doCoinsMatch(facts) ? "Uh-oh." : null;
+  if (hasGoneWrong(facts)) return "Wrong way! Ha!";
   if (isSnowedIn) return "Room for one more?";
   if (hasCrash) return "I needed that phone!";
   if (facts.fallback === "coin") return "Coins? No fair!";
