@@ -21,7 +21,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   );
 
   // The rounds play in motion, and stop at the first failure.
-  await choose(page, "quorum", ["1", "5"]);
+  await choose(page, "quorum", ["1", "5", "Strict"]);
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("only four replicas", { timeout: 60_000 });
   await expect(rounds.getByRole("button", { name: "(passed)" })).toHaveCount(1);
@@ -34,15 +34,15 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
 
   // Changing the plan ends a run, which then earns nothing. The scan turned motion off.
   await page.emulateMedia({ reducedMotion: "no-preference" });
-  await choose(page, "quorum", ["2", "4"]);
+  await choose(page, "quorum", ["2", "4", "Strict"]);
   await reader.button("Run my plan").click();
-  await choose(page, "quorum", ["3", "3"]);
+  await choose(page, "quorum", ["3", "3", "Strict"]);
   await reader.button("Run my plan").click();
   await reader.button("Skip ahead").click();
   await expect(verdictOf(page)).toContainText("Silver!");
   await expect(page.getByRole("list", { name: "Medals" })).toContainText("Silver (won)");
   const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
-  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 3/]);
+  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 4/]);
   await tried.last().click();
   await expect(menu(page, "Write quorum (W)").locator(":checked")).toHaveText("5");
 

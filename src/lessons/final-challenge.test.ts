@@ -30,19 +30,21 @@ test("every illustrated lesson has a final challenge", () => {
 
 test("an option's settings come last in the setup, and its actions are merged by time", () => {
   const challenge = parseWith("`do set r 1`", "`do at 950ms crash n2; set n 3`");
-  const script = roundScript(challenge.rounds[1]!, optionsOf(challenge, [0, 0]));
+  const script = roundScript(challenge.rounds[1]!, optionsOf(challenge, [0, 0, 0]));
   expect(script).toMatch(/set n 5\n.*set n 3\n.*900ms crash n3\nat 950ms crash n2\nat 1s /s);
 });
 
 test("a missed deadline stops the round before its later checks are decided", () => {
-  const { passed, checks, stops, hint } = grade(1, [0, 4]);
+  const { passed, checks, stops, hint } = grade(1, [0, 4, 0]);
   expect({ passed, stops, hint }).toEqual({ passed: false, stops: 2_620_000, hint: 0 });
   expect(checks[1]!.at).toBeGreaterThan(stops);
 });
 
 test("a hint can depend on the plan", () => {
   const challenge = parseWith("`if FAILED 1`", "`if CHOSE set r 2 then FAILED 1`");
-  expect([grade(1, [1, 4], challenge).hint, grade(1, [0, 4], challenge).hint]).toEqual([0, 1]);
+  expect([grade(1, [1, 4, 0], challenge).hint, grade(1, [0, 4, 0], challenge).hint]).toEqual([
+    0, 1,
+  ]);
 });
 
 test.each([
@@ -53,7 +55,7 @@ test.each([
   ["at-most 1 wait c3 RETURNS", false, null],
 ])("the limit “%s” is %s, with the value %s", (limit, passed, value) => {
   const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
-  expect(grade(2, [1, 3], challenge).checks[0]).toMatchObject({ passed, value });
+  expect(grade(2, [1, 3, 0], challenge).checks[0]).toMatchObject({ passed, value });
 });
 
 test("higher scores are better if gold is above silver", () => {
@@ -100,5 +102,5 @@ test.each([
   ["at-most 1 wait c2 RETURNS", "s"],
 ])("the limit “%s” has the unit “%s”", (limit, unit) => {
   const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
-  expect(grade(2, [1, 3], challenge).checks[0]).toMatchObject({ unit });
+  expect(grade(2, [1, 3, 0], challenge).checks[0]).toMatchObject({ unit });
 });

@@ -49,3 +49,8 @@ test("in the lab, a coordinator that doesn't store x isn't in its quorum", () =>
     n2: "Rome",
   });
 });
+
+test("the picture knows whether spares count", () => {
+  expect(figure("store", "7-stand-ins", 1)).toHaveProperty("facts.isSloppy", true);
+  expect(figure("store", "2-overlap", 1)).toHaveProperty("facts.isSloppy", false);
+});

@@ -60,6 +60,8 @@ export interface Store {
   /** The city that was written last, in real time. */
   readonly home: string;
   readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
+  /** Whether spares may count toward a quorum. */
+  readonly isSloppy?: boolean;
   /** Set when a beat isn't about overlap, so that the picture doesn't point it out. */
   readonly isPlain?: boolean;
   /** Set in the lab, whose picture has every server and no street. */
@@ -109,7 +111,8 @@ const end =
 function factsOf(rounds: Rounds, world: World, clients: readonly NodeId[]): Store {
   const { n, r, w } = quorumsOf(world.settings);
   const home = rounds.findLast(({ isWrite }) => isWrite)?.city ?? FIRST_CITY;
-  return { clients, copies: copiesIn(world), rounds, home, sizes: { n, r, w } };
+  const isSloppy = !ruleOn(world.settings, STRICT_QUORUM);
+  return { clients, copies: copiesIn(world), rounds, home, sizes: { n, r, w }, isSloppy };
 }
 
 function titleOf(rounds: Rounds, world: World, clients: readonly NodeId[]): string {

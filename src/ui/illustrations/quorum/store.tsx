@@ -137,7 +137,7 @@ function Replica({
 
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
 function Sizes({
-  facts: { sizes, rounds, lab, copies },
+  facts: { sizes, rounds, lab, isSloppy = lab?.isSloppy },
   y,
   isRace,
 }: {
@@ -145,12 +145,12 @@ function Sizes({
   y: number;
   isRace: boolean;
 }) {
-  const { n, w } = sizes;
-  // A read keeps the quorum size that it started with.
+  const { n } = sizes;
+  // A request keeps the quorum size that it started with.
+  const w = (lab ? undefined : rounds.findLast(({ isWrite }) => isWrite)?.need) ?? sizes.w;
   const last = rounds.at(-1);
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
   const [letter, r] = isRace ? ["W", w] : ["R", readSize];
-  const isSloppy = lab?.isSloppy ?? copies.some(({ isStandIn }) => isStandIn);
   // A request without a quorum has nothing to overlap with.
   const isPartial = !lab && rounds.some(({ stage }) => stage === "failed");
   const promise = isPartial ? "" : "quorums overlap";
@@ -178,15 +178,15 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
   const { isForChild, dialFor, nodeOf, you, isPlanning = false } = useEnvironment();
   const isUp = (id: string) => nodeOf(id)?.status !== "crashed";
   // On a phone, the lab leaves out the healthy spares that a strict quorum never uses.
-  const facts =
-    width < 500 && all.lab?.isSloppy === false
-      ? {
-          ...all,
-          copies: all.copies.filter(
-            ({ id, isStandIn, city }) => !isStandIn || city !== null || !isUp(id),
-          ),
-        }
-      : all;
+  const hidesIdleSpares = width < 500 && all.lab?.isSloppy === false;
+  const facts = {
+    ...all,
+    copies: all.copies.filter(
+      ({ id, isStandIn, city }) =>
+        // A plan's bars measure the replicas, so no spare can come between them.
+        !isStandIn || (!isPlanning && (!hidesIdleSpares || city !== null || !isUp(id))),
+    ),
+  };
   // One read spans two decisions, so the other replicas stay hidden until Bob has his answer.
   const isReading = you !== null && nodeOf(you)?.status !== "crashed" && nodeOf("c2")?.waitingSince;
   const deciding = isReading ? you : step.deciding;

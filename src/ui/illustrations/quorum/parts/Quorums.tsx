@@ -262,7 +262,8 @@ export function Edges({
 }: QuorumsProps & { readonly planned: Store["sizes"] | undefined }) {
   const { dialFor } = useEnvironment();
   const { left, right, step, body, trays, row } = layout;
-  if (layout.isLab) return null;
+  // A spare's column would be counted as a replica.
+  if (layout.isLab || layout.columnOf(layout.ids.at(-1)!) >= layout.ids.length) return null;
   return [true, false].map((isWrite, i) => {
     const setting = isWrite ? "set w" : "set r";
     const need = dialFor(setting)?.value ?? planned?.[isWrite ? "w" : "r"];

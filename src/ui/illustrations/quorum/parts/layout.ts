@@ -1,7 +1,7 @@
 /** Where the parts of the store go, from the people at the top to the street at the bottom. */
 import type { Store } from "../../../../protocols/dynamo/pictures.ts";
 
-/** Each layout's `arches` are the heights of links between replicas that are one to four columns apart. */
+/** Each layout's `arches` are the heights of links between replicas that are one to five columns apart. */
 const FULL = {
   wide: {
     person: 66,
@@ -10,7 +10,7 @@ const FULL = {
     row: 30,
     rows: 3,
     street: 366,
-    arches: [19, 50, 80, 110],
+    arches: [19, 50, 80, 110, 128],
   },
   narrow: {
     person: 44,
@@ -19,7 +19,7 @@ const FULL = {
     row: 26,
     rows: 2,
     street: 264,
-    arches: [17, 38, 48, 58],
+    arches: [17, 38, 48, 58, 80],
   },
 };
 /** The lab has a note where the street would be. */
