@@ -12,7 +12,6 @@ import {
   hueOf,
   Person,
   SCENERY,
-  Scenery,
   SURFACE,
   Text,
   tint,
@@ -92,7 +91,7 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
   const Player = person > 34 ? Person : Head;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.sand }}

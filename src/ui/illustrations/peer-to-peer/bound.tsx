@@ -81,7 +81,7 @@ function Picture({ width, height }: PictureProps<null>) {
   ] as const;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Scenery y={desk} width={width} height={height - desk} rx={12} fill={SCENERY.sand} />
       <rect y={desk} width={width} height={10} style={{ fill: SCENERY.wood, stroke: EDGE }} />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />

@@ -11,7 +11,6 @@ import {
   Head,
   Person,
   SCENERY,
-  Scenery,
   Text,
   tint,
   useEnvironment,
@@ -80,7 +79,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
   const isToy = dialFor("set riders") !== null;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
         style={{ fill: SCENERY.sand }}

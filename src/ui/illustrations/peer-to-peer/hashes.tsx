@@ -111,7 +111,7 @@ function Picture({ width, height }: PictureProps<null>) {
       : [{ label: "Start over", emblem: "video-game", next: [] }];
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       <At x={width / 2} y={10}>
         <HashList width={width} font={font} />

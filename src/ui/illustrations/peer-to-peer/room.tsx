@@ -147,7 +147,7 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {!isShort && (
         <path
           d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}

@@ -15,7 +15,17 @@ export function Outcome({ room, layout, isLate }: OutcomeProps) {
   const { width, top, isWide, isShort } = layout;
   const players = room.desks.filter(({ isServer }) => !isServer);
   const ready = players.filter(({ chunks }) => chunks.length === room.size).length;
-  const isWon = ready === players.length;
+  const running = players.filter(({ isDown }) => !isDown);
+  // One exercise asks for two players who can finish by themselves.
+  const isPairReady =
+    running.length === 2 && running.every(({ chunks }) => chunks.length === room.size);
+  const isWon = ready === players.length || isPairReady;
+  const won =
+    ready < players.length
+      ? "Both players got it!"
+      : running.length < players.length
+        ? "Everyone got it!"
+        : "Everyone’s ready!";
   const stranded = players.filter((desk) => !desk.isDown && isStranded(room, desk));
   // The banner waits for the last trade, so that it doesn't flash in the pauses between uploads.
   const canTrade = players.some(
@@ -49,15 +59,7 @@ export function Outcome({ room, layout, isLate }: OutcomeProps) {
             />
           ))}
         <Chip
-          text={
-            isWon
-              ? players.some(({ isDown }) => isDown)
-                ? "Everyone got it!"
-                : "Everyone’s ready!"
-              : isStuck
-                ? stuck
-                : `${ready} of ${players.length} ready`
-          }
+          text={isWon ? won : isStuck ? stuck : `${ready} of ${players.length} ready`}
           hue={isWon ? "good" : "bad"}
           look="solid"
           size={size}

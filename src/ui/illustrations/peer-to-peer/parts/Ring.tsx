@@ -5,7 +5,6 @@ import {
   Emblem,
   Head,
   SCENERY,
-  Scenery,
   Mark,
   SURFACE,
   Text,
@@ -33,7 +32,7 @@ interface PartProps {
 export function Track({ ring: { width, height, cx, cy, radius } }: PartProps) {
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <circle
         cx={cx}
         cy={cy}
