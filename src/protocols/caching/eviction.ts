@@ -34,6 +34,6 @@ export const eviction = evictionMetric("eviction", true);
 export const evictGame = figureMetric("evict-game", (): Illustration<null> => ({
   type: "illustration",
   name: "caching/evict-game",
-  title: "Five menus, and room for three",
+  title: "Room for only three menus",
   facts: null,
 }));

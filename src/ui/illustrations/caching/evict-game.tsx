@@ -1,4 +1,4 @@
-/** A game in which the learner picks each menu to evict, and tries to match LRU. */
+/** A game in which the learner picks each menu to evict, first to match LRU and then to beat it. */
 import { useState } from "react";
 import {
   At,
@@ -16,19 +16,24 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button } from "../kit/Button.tsx";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
-import { DISHES, LRU_MISSES, NEW_GAME, READS, serve, WARM_UP, type Game } from "./parts/serve.ts";
+import { DISHES, GOAL, ROUNDS, serve, type Game } from "./parts/serve.ts";
+
+const VERDICTS = {
+  repeats: { won: "You matched\nLRU!", lost: "LRU did\nbetter." },
+  loop: { won: "You beat\nLRU!", lost: "Who comes\nback last?" },
+};
 
 /** Draws the reads so far, and hides the ones to come. */
 function History({ game, width }: { readonly game: Game; readonly width: number }) {
-  const step = (width - 24) / READS.length;
-  return READS.map((day, i) => (
+  const step = (width - 24) / game.reads.length;
+  return game.reads.map((day, i) => (
     <At key={i} x={12 + step * (i + 0.5)}>
       {i > game.next ? (
         <Mark kind="unknown" size={0.5 * step} />
       ) : (
         <Dish dish={DISHES[day]} size={0.95 * step} />
       )}
-      {i >= WARM_UP && i <= game.next && (
+      {i >= game.misses[0]! && i <= game.next && (
         <Explained
           as={
             game.misses.includes(i)
@@ -45,17 +50,19 @@ function History({ game, width }: { readonly game: Game; readonly width: number 
 
 function Student({
   game,
+  isLoop,
   size,
   text,
 }: {
   readonly game: Game;
+  readonly isLoop: boolean;
   readonly size: number;
   readonly text: number;
 }) {
-  const wanted = READS[game.next];
-  const isGood = wanted ? wanted !== game.evicted : game.misses.length <= LRU_MISSES;
+  const wanted = game.reads[game.next];
+  const isGood = wanted ? wanted !== game.evicted : game.misses.length <= GOAL;
   const request = isGood ? `What’s for\nlunch ${wanted}?` : `You just\nerased ${wanted}!`;
-  const verdict = isGood ? "You matched\nLRU!" : "LRU did\nbetter.";
+  const verdict = VERDICTS[isLoop ? "loop" : "repeats"][isGood ? "won" : "lost"];
   const prop = { x: 0.42 * size, y: -0.3 * size, size: 0.8 * size };
   return (
     <>
@@ -82,7 +89,10 @@ function Student({
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [game, setGame] = useState(NEW_GAME);
+  const [game, setGame] = useState(ROUNDS[0]);
+  const isLoop = game.reads === ROUNDS[1].reads;
+  const isWon = game.next === game.reads.length && game.misses.length <= GOAL;
+  const action = isWon && !isLoop ? "Round 2" : "Start over";
   const board = { x: 0.025 * width, y: 12, width: 0.67 * width, height: 0.48 * height };
   const [size, text] = [0.135 * width, width > 500 ? 19 : 13];
   return (
@@ -98,9 +108,9 @@ function Picture({ width, height }: PictureProps<null>) {
           );
           return (
             <At key={i} x={0.31 * board.width * (i - 1)} y={8}>
-              {game.next < READS.length ? (
+              {game.next < game.reads.length ? (
                 <Button
-                  label={`Evict ${day}, last read ${game.next - READS.lastIndexOf(day, game.next)} back`}
+                  label={`Evict ${day}, last read ${game.next - game.reads.lastIndexOf(day, game.next)} back`}
                   width={1.35 * size}
                   height={0.68 * board.height}
                   onPress={() => setGame(serve(game, i))}
@@ -115,17 +125,17 @@ function Picture({ width, height }: PictureProps<null>) {
         })}
       </Chalkboard>
       <At x={0.85 * width} y={board.height + 26}>
-        <Student game={game} size={size} text={text} />
+        <Student game={game} isLoop={isLoop} size={size} text={text} />
       </At>
       <Chip
         x={14}
         y={0.62 * height}
         anchor="start"
-        text="The reads, oldest first"
+        text={isLoop ? "Round 2: the reads go in a loop" : "Round 1: the reads, oldest first"}
         size={text}
         hue="gray"
       />
-      <Cheer when={game.next === READS.length && game.misses.length <= LRU_MISSES} />
+      <Cheer when={isWon && isLoop} />
       <ExampleTag x={width - 12} y={0.62 * height} anchor="end" size={13} />
       <At y={0.73 * height}>
         <History game={game} width={width} />
@@ -135,14 +145,19 @@ function Picture({ width, height }: PictureProps<null>) {
           x={14}
           y={height - 28}
           anchor="start"
-          text={`Your misses: ${game.misses.length} (goal: ${LRU_MISSES})`}
+          text={`Your misses: ${game.misses.length} (goal: ${GOAL})`}
           size={text + 2}
-          hue={game.misses.length > LRU_MISSES ? "bad" : "good"}
+          hue={game.misses.length > GOAL ? "bad" : "good"}
         />
       </g>
       <At x={width - 64} y={height - 28}>
-        <Button label="Start over" width={104} height={36} onPress={() => setGame(NEW_GAME)}>
-          <Text text="Start over" size={16} />
+        <Button
+          label={action}
+          width={104}
+          height={36}
+          onPress={() => setGame(ROUNDS[isLoop === isWon ? 0 : 1])}
+        >
+          <Text text={action} size={16} />
         </Button>
       </At>
     </>
@@ -155,6 +170,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    `A full cache has a button to evict each of its three menus. On these reads, LRU misses ${LRU_MISSES} times.`,
+    `A full cache has a button to evict each of its three menus. Each of two rounds allows ${GOAL} misses. In the second, the reads loop from Monday to Thursday.`,
   Picture,
 } satisfies Drawing<null>;

@@ -13,19 +13,31 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
+import { AVERAGE, RECENT_REFILLS, SLOWEST, verdictOn } from "./parts/refill.ts";
 
 /** Time is counted in columns. Each lasts 10 ms and has ten reads. */
-const [EXPIRES, REFILL, COLUMNS, READS] = [10, 10, 25, 10];
-const STOPS = Array.from({ length: REFILL + 1 }, (_, i) => i);
+const READS = 10;
+/** The puzzle needs more room on both sides of the moment when the copy expires. */
+const TIMELINES = { fixed: { expires: 10, columns: 25 }, movable: { expires: 16, columns: 33 } };
+const STOPS = Array.from({ length: TIMELINES.movable.expires + 1 }, (_, i) => i);
+const VERDICTS = {
+  late: { text: "Too late for the slowest refill!", hue: "bad" },
+  early: { text: "Safe, but wasteful. Start later.", hue: "warning" },
+  right: { text: "Just in time, even on a slow day!", hue: "good" },
+} as const;
+const RECENT = `Recent refills: ${RECENT_REFILLS.map((refill) => 10 * refill).join(", ")} ms`;
+
+type ReadersProps = Readonly<Record<"expires" | "columns" | "empty" | "dx", number>>;
 
 /** Draws a student for each column of reads. */
-function Readers({ empty, dx }: Readonly<Record<"empty" | "dx", number>>) {
-  return Array.from({ length: COLUMNS }, (_, i) => {
-    const isMiss = i >= EXPIRES && i < EXPIRES + empty;
+function Readers({ expires, columns, empty, dx }: ReadersProps) {
+  return Array.from({ length: columns }, (_, i) => {
+    const isMiss = i >= expires && i < expires + empty;
     return (
       <At key={i} x={dx * (i + 0.5)} y={dx * ((i % 2) - 0.5)}>
         <Person
@@ -40,31 +52,49 @@ function Readers({ empty, dx }: Readonly<Record<"empty" | "dx", number>>) {
 }
 
 function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
-  const [start, setStart] = useState(REFILL);
-  const empty = isMovable ? start : REFILL;
-  const [dx, size] = [(width - 48) / COLUMNS, width > 500 ? 19 : 13];
+  const { expires, columns } = TIMELINES[isMovable ? "movable" : "fixed"];
+  const [plan, setPlan] = useState({ lead: 0, isTested: false });
+  const { lead, isTested } = isMovable ? plan : { lead: 0, isTested: false };
+  const verdict = isTested ? verdictOn(lead) : null;
+  const [start, refill] = [expires - lead, isTested ? SLOWEST : AVERAGE];
+  const empty = Math.max(0, refill - lead);
+  const isWide = width > 500;
+  const [dx, size] = [(width - 48) / columns, isWide ? 19 : 13];
   const xOf = (column: number) => 24 + dx * column;
   const [shelf, track] = [0.26 * height, 0.135 * height];
+  const kitchen = { x: 24 + 0.4 * (width - 48), width: 0.4 * (width - 48) };
   const copies = [
-    [0, EXPIRES, "old copy"],
-    [EXPIRES + empty, COLUMNS, "new copy"],
+    [0, Math.min(expires, start + refill), "old copy"],
+    [start + refill, columns, columns - start - refill > 6 || !isMovable ? "new copy" : "new"],
   ] as const;
   const dial = createDial(
     "When the refill starts",
     STOPS,
-    [start, setStart],
-    (column) => `${10 * (EXPIRES - column)} ms early`,
+    [start, (column) => setPlan({ lead: expires - column, isTested: false })],
+    (column) => `${10 * (expires - column)} ms early`,
   );
+  const kind = isWide ? `${isTested ? "slowest" : "average"}: ` : "";
   return (
     <>
       <Hall width={width} height={height} floor={0.385 * height} />
-      <Cheer when={empty === 0} />
+      <Cheer when={verdict === "right"} />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
+      {isMovable && (
+        <g aria-live="polite">
+          <Chip
+            x={8}
+            y={isWide ? 22 : 16}
+            anchor="start"
+            size={isWide ? 17 : 13}
+            {...(verdict ? { ...VERDICTS[verdict], look: "solid" } : { text: RECENT, hue: "gray" })}
+          />
+        </g>
+      )}
       <Chip
-        x={xOf(empty + REFILL / 2)}
+        x={xOf(start + refill / 2)}
         y={track}
-        width={dx * REFILL}
-        text="refill: T = 0.1 s"
+        width={dx * refill}
+        text={isMovable ? `${kind}${10 * refill} ms` : "refill: T = 0.1 s"}
         hue="blue"
         size={size}
       />
@@ -81,9 +111,9 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
           <Text x={xOf((from + to) / 2)} y={0.33 * height} text={text} size={size} />
         </g>
       ))}
-      {empty > 3 && (
+      {dx * empty > 4 * size && (
         <Text
-          x={xOf(EXPIRES + empty / 2)}
+          x={xOf(expires + empty / 2)}
           y={shelf + 8}
           text="empty"
           hue="purple"
@@ -93,28 +123,27 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
       {empty > 0 && (
         <>
           <Panel
-            x={xOf(EXPIRES)}
+            x={xOf(expires)}
             y={0.405 * height}
             width={dx * empty}
             height={0.19 * height}
             hue="purple"
           />
           <Arrow
-            from={[xOf(EXPIRES + empty / 2), 0.595 * height]}
-            to={[xOf(EXPIRES + empty / 2), 0.68 * height]}
+            from={[xOf(expires + empty / 2), 0.595 * height]}
+            to={[xOf(expires + empty / 2), 0.68 * height]}
             hue="purple"
             width={5}
           />
         </>
       )}
       <At x={24} y={0.5 * height}>
-        <Readers empty={empty} dx={dx} />
+        <Readers {...{ expires, columns, empty, dx }} />
       </At>
-      <Arrow from={[24, 0.635 * height]} to={[xOf(EXPIRES - 1), 0.635 * height]} label="time" />
+      <Arrow from={[24, 0.635 * height]} to={[xOf(0.36 * columns), 0.635 * height]} label="time" />
       <Kitchen
-        x={xOf(EXPIRES)}
+        {...kitchen}
         y={0.685 * height}
-        width={dx * REFILL}
         height={0.3 * height}
         isDown={false}
         mood={empty > 0 ? "worried" : "happy"}
@@ -122,27 +151,46 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
         {Array.from({ length: 1 + empty }, (_, i) => (
           <Slip
             key={i}
-            x={dx * (1.3 * (i % 4) - 3.7)}
-            y={height * (0.085 - 0.055 * Math.floor(i / 4))}
+            x={0.1 * kitchen.width * (1.05 * (i % 5) - 3.9)}
+            y={height * (0.085 - 0.055 * Math.floor(i / 5))}
             size={1.7 * size}
           />
         ))}
       </Kitchen>
       <Bubble
-        x={xOf(EXPIRES + REFILL)}
+        x={kitchen.x + kitchen.width}
         y={0.85 * height}
         side="right"
-        text={empty > 0 ? "It’s STILL\nsoup!" : "Nice and\nquiet."}
+        text={
+          empty > 0
+            ? "It’s STILL\nsoup!"
+            : verdict === "early"
+              ? "Back so\nsoon?"
+              : "Nice and\nquiet."
+        }
         size={size}
       />
-      <Chip
-        x={0.19 * width}
-        y={0.84 * height}
-        text={`1 refill\n+ ${READS * empty} misses\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
-        hue={empty > 0 ? "purple" : "good"}
-        look="solid"
-        size={size + 2}
-      />
+      {isMovable && !isTested ? (
+        <At x={0.2 * width} y={0.84 * height}>
+          <Button
+            label="Test this start"
+            width={0.34 * width}
+            height={4 * size}
+            onPress={() => setPlan({ lead, isTested: true })}
+          >
+            <Text text={`Test starting\n${10 * lead} ms early`} size={size + 1} />
+          </Button>
+        </At>
+      ) : (
+        <Chip
+          x={0.19 * width}
+          y={0.84 * height}
+          text={`1 refill\n+ ${READS * empty} misses\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
+          hue={empty > 0 ? "purple" : verdict === "early" ? "gray" : "good"}
+          look="solid"
+          size={size + 2}
+        />
+      )}
       {isMovable && <Thumb dial={dial} at={(column) => [xOf(column), track]} isBare />}
     </>
   );
@@ -154,6 +202,8 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `During a refill of 0.1 seconds, 100 more reads miss.${facts.isMovable ? " If it starts 0.1 seconds before the copy expires, none do." : ""}`,
+    facts.isMovable
+      ? `${RECENT}. You choose how long before the copy expires the next one starts.`
+      : "During a refill of 0.1 seconds, 100 more reads miss.",
   Picture,
 } satisfies Drawing<Gap>;

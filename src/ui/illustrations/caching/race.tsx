@@ -110,7 +110,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Arrow from={[xOf(92), writer]} to={[xOf(END), writer]} label="time" labelAt={0.42} />
       <At y={0.875 * height}>
         <Chip x={margin - 4} anchor="end" text={"Later,\nw3"} size={size} />
-        <Person x={xOf(8)} look={2} size={3.6 * size} mood={isStale ? "sad" : "happy"} />
+        <Person x={xOf(8)} look={5} size={3.6 * size} mood={isStale ? "sad" : "happy"} />
         <At x={xOf(108)}>
           <Dish dish={dish} size={3.8 * size} />
           {isStale && <Flies size={3.8 * size} y={0} />}
