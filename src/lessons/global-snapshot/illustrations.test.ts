@@ -67,3 +67,11 @@ test("the restore puzzle starts from the last complete snapshot, not the unfinis
     },
   });
 });
+
+test("the scoreboard counts the markers that arrived and the coins that were caught", () => {
+  const tallyAt = (id: string, seconds: number) =>
+    figureOf(play(scenario, "5-three-banks.txt", seconds), id);
+  expect(tallyAt("marker-count", 1.7)).toMatchObject({ facts: { tally: { count: 3, goal: 6 } } });
+  expect(tallyAt("marker-count", 2)).toMatchObject({ facts: { tally: { count: 6, goal: 6 } } });
+  expect(tallyAt("coin-count", 2)).toMatchObject({ facts: { tally: { count: 10, goal: 20 } } });
+});

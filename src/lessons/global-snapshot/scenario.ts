@@ -20,9 +20,11 @@ import { restore } from "../../protocols/global-snapshot/restore.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   closeUp,
+  coinCount,
   heist,
   instant,
   labTown,
+  markerCount,
   movableCut,
   steps,
   town,
@@ -82,6 +84,8 @@ export const scenario = lesson({
     heist,
     instant,
     steps,
+    markerCount,
+    coinCount,
     labTown,
     townThenCut,
     history,

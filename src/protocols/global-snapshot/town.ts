@@ -53,6 +53,12 @@ export interface Town {
   readonly view: "town" | "close-up" | "movable" | "heist" | "instant";
   /** Whether the town has a sign that lists the algorithm's steps. */
   readonly hasSteps: boolean;
+  /** A count toward a goal: the markers that have arrived, or the coins that were caught in transit. */
+  readonly tally: {
+    readonly of: "markers" | "coins";
+    readonly count: number;
+    readonly goal: number;
+  } | null;
   readonly isFifo: boolean;
   /** The total of the previous snapshot, if it's complete and the latest one isn't. */
   readonly checkpoint: number | null;
@@ -120,6 +126,7 @@ function pictureOf(
       isLab: use === "lab",
       view: use === "lab" || use === "steps" ? "town" : use,
       hasSteps: use === "steps",
+      tally: null,
       isFifo: ruleOn(world.settings, FIFO_CHANNELS),
       checkpoint: previous?.isComplete ? previous.sum : null,
     },
@@ -134,14 +141,29 @@ export const closeUp = diagramMetric("close-up", (draw, world) =>
 export const movableCut = diagramMetric("movable-cut", (draw, world) =>
   pictureOf(draw, world, "movable"),
 );
+/** Creates a picture of the town that also keeps a count. */
+const tallyMetric = (id: string, tallyOf: (facts: Town) => Town["tally"]) =>
+  diagramMetric(id, (draw, world) => {
+    const picture = pictureOf(draw, world, "town");
+    return picture && { ...picture, facts: { ...picture.facts, tally: tallyOf(picture.facts) } };
+  });
+export const markerCount = tallyMetric("marker-count", ({ banks }) => {
+  const inlets = banks.flatMap((bank) => bank.inlets);
+  const count = inlets.filter(({ state }) => state === "closed").length;
+  return { of: "markers", count, goal: inlets.length };
+});
+/** The goal is two manual payments. */
+export const coinCount = tallyMetric("coin-count", ({ audit }) => ({
+  of: "coins",
+  count: audit.caught,
+  goal: 20,
+}));
 export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, world, "steps"));
 export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
-export const townThenCut = diagramMetric("town-then-cut", (draw, world) =>
-  pictureOf(
-    draw,
-    world,
-    recordedTotal(world, latestNumber(world)).isComplete ? "close-up" : "town",
-  ),
-);
+export const townThenCut = diagramMetric("town-then-cut", (draw, world) => {
+  const { isComplete } = recordedTotal(world, latestNumber(world));
+  const picture = pictureOf(draw, world, isComplete ? "close-up" : "town");
+  return picture && { ...picture, title: "Which payments miss the photos?" };
+});

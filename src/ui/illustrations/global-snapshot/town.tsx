@@ -4,7 +4,6 @@ import {
   along,
   At,
   Chip,
-  Emblem,
   Link,
   SCENERY,
   Scenery,
@@ -63,30 +62,45 @@ function Miscount({
   );
 }
 
-/** Labels each link with its delay, and marks the faster one, which the plan's last question picks. */
+/** Labels each link with its delay. */
 function Delays(props: Props) {
   const { banks } = props.facts;
-  const faster = useEnvironment().plan?.at(-1);
   const [size, gap] = props.width < 500 ? [13, 30] : [20, 60];
-  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]], index) => {
+  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]]) => {
     const [sender, receiver] = pair.split(" ").map((i) => banks[Number(i)]!);
     const { delay } = receiver!.inlets.find(({ from }) => from === sender!.id)!;
     const [x, y] = along(start, end, 0.5);
-    // The label is beside the link, because the link's icon is in its middle.
+    // The label is beside the link, so that it doesn't cover a message.
     const outward = Math.sign(start[1] - end[1]);
     return (
-      <g key={pair}>
-        {index === faster && <Emblem name="high-voltage" x={x} y={y} size={30} />}
-        <Chip
-          x={x + outward * gap}
-          y={y + 0.9 * gap}
-          text={`${delay / 1e6} s`}
-          size={size}
-          {...(index === faster && ({ hue: "blue", look: "solid" } as const))}
-        />
-      </g>
+      <Chip
+        key={pair}
+        x={x + outward * gap}
+        y={y + 0.9 * gap}
+        text={`${delay / 1e6} s`}
+        size={size}
+      />
     );
   });
+}
+
+/** Keeps count between three banks. It turns red if the audit ends short of the goal. */
+function Scoreboard({ facts: { tally, audit }, width }: Props) {
+  const { isForChild } = useEnvironment();
+  if (tally === null) return null;
+  const { of, count, goal } = tally;
+  const label = of === "coins" ? "Caught" : isForChild ? "Notes in" : "Markers in";
+  const hue = count >= goal ? "good" : audit.total === null ? "purple" : "bad";
+  return (
+    <Chip
+      x={width < 500 ? 296 : width / 2 - (of === "coins" ? 24 : 0)}
+      y={width < 500 ? 228 : 186}
+      text={`${label}:\n${count} of ${goal}`}
+      hue={hue}
+      look={hue === "purple" ? "soft" : "solid"}
+      size={width < 500 ? 13 : 20}
+    />
+  );
 }
 
 function Picture(props: Props) {
@@ -105,7 +119,9 @@ function Picture(props: Props) {
   const isHidden = (id: string) => viewer !== null && viewer !== id;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const { total, money } = facts.audit;
-  const mood = total === null ? "neutral" : total === money ? "happy" : "worried";
+  // A right total is nothing to cheer about if the learner missed the goal.
+  const isShort = total !== null && facts.tally !== null && facts.tally.count < facts.tally.goal;
+  const mood = total === null || isShort ? "neutral" : total === money ? "happy" : "worried";
   // A child gets to guess where the missing marbles are before the next beat shows it.
   const isGuessing = isForChild && !isPaired && facts.view === "town" && (total ?? money) < money;
   const pipes = facts.banks.flatMap(({ id, inlets }, receiver) =>
@@ -176,6 +192,7 @@ function Picture(props: Props) {
           size={isNarrow ? 13 : 20}
         />
       )}
+      <Scoreboard {...props} />
       {isPlanning && <Delays {...props} />}
       {own >= 0 && (
         <>
@@ -229,7 +246,7 @@ function Picture(props: Props) {
         })}
       {!isNarrow && !isForChild && !facts.isLab && (
         <Accusation
-          audit={deciding === null ? facts.audit : { ...facts.audit, total: null }}
+          audit={deciding === null && !isShort ? facts.audit : { ...facts.audit, total: null }}
           at={isRoomy ? [92, 388] : sum}
           reach={isRoomy ? 42 : 188}
           isStuck={

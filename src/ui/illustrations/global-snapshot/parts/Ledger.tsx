@@ -36,13 +36,17 @@ export function Sum({ facts: { audit, banks }, size, isInline = false }: SumProp
     ...(caught > 0 ? [caught] : isPending ? ["?"] : []),
   ];
   const text = `${terms.join(" + ")} = ${total ?? "?"}`;
-  const { measure } = useEnvironment();
+  const { measure, isChallenge } = useEnvironment();
   const extra = (total ?? money) - money;
-  const hue = total === null ? "purple" : extra === 0 ? "good" : "bad";
+  // In the final challenge, the learner is the one hiding coins, so a right total is a loss.
+  const [right, wrong] = isChallenge ? (["bad", "purple"] as const) : (["good", "bad"] as const);
+  const hue = total === null ? "purple" : extra === 0 ? right : wrong;
   const [missing, surplus] =
     Math.abs(extra) === 1 ? ["is missing", "too many"] : ["coins are missing", "coins too many"];
   const error = `${Math.abs(extra)} ${extra < 0 ? missing : surplus}!`;
-  const verdict = total === null ? `should be ${money}` : extra === 0 ? "All there!" : error;
+  const loot = extra === 0 ? "You hid nothing." : `You hid ${-extra} coins.`;
+  const result = isChallenge ? loot : extra === 0 ? "All there!" : error;
+  const verdict = total === null ? `should be ${money}` : result;
   return (
     <>
       <Chip
@@ -257,7 +261,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         const [x, y] = along(from, to, share);
         const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
         return (
-          <g key={i} opacity={control && facts.view === "close-up" ? 0.45 : 1}>
+          <g key={i} opacity={control && facts.view === "close-up" && !hasMarkers ? 0.45 : 1}>
             <Arrow
               from={from}
               to={to}
