@@ -31,6 +31,7 @@ const EMBLEMS: Readonly<Record<string, string>> = {
   chats: "speech-balloon",
   cart: "shopping-cart",
   chart: "bar-chart",
+  cheat: "game-die",
 };
 const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
 
