@@ -56,13 +56,6 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Block 2’s nonce", "hash 0452"],
     ["Block 3’s nonce", "hash 0294"],
   ],
-  "byzantine-generals/pairs": [
-    "5.5",
-    "Pass puppet 3",
-    "Pass puppet 4",
-    "Pass puppet 5",
-    "Pass puppet 6",
-  ],
   "caching/evict-game": [
     "8.3",
     "Evict Mon, last read 3 back",
