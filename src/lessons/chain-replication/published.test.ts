@@ -24,6 +24,7 @@ test.each([
   const rates = world.metrics[scenario.metrics.indexOf(throughput)] as never;
   const { value } = throughput.read(rates, world)[0]!;
   expect(Math.abs(value! / computed - 1)).toBeLessThan(0.01);
+  expect(throughput.read(rates, world)[1]).toMatchObject({ id: "readers", value: computed / 1000 });
 });
 
 test("a head that loses its disk is removed and rejoins with every write", () => {

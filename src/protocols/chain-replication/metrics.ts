@@ -202,6 +202,11 @@ export const throughput = defineMetric<Served>({
             kind: "throughput",
             measuredAt: world.time,
           }),
+          metricValue(
+            "readers",
+            "servers answering reads",
+            servers.names(world).filter((id) => rateAt(served, id, world) > 0).length,
+          ),
         ]
       : [],
   figure(served, world) {

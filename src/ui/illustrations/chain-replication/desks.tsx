@@ -25,6 +25,7 @@ import { Choice } from "./parts/Choice.tsx";
 const LONG_WAIT = 1_500_000;
 
 const numeral = (count: number) => count.toLocaleString("en-US");
+const roughly = (count: number) => numeral(100 * Math.round(count / 100));
 /** Returns a traveler's look. The first two looks belong to Alice and Bob. */
 const lookOf = (i: number) => 2 + (i % 6);
 
@@ -43,7 +44,8 @@ function Picture({
   const sign = 0.6 * Math.min(pitch, person);
   const counter = (isTall ? 0.24 : 0.14) * height;
   const left = spots ? 6 : (width - pitch * desks.length) / 2;
-  const unanswered = Math.max(0, load - desks.reduce((sum, { rate }) => sum + rate, 0));
+  const answered = desks.reduce((sum, { rate }) => sum + rate, 0);
+  const unanswered = Math.max(0, load - answered);
   // The final challenge has a lighter load, so it takes more travelers per desk to make a crowd.
   const perDesk = isChallenge ? 4 : 1;
   const waiting = Math.round((perDesk * unanswered) / capacity);
@@ -191,7 +193,7 @@ function Picture({
           y={height - (isTall ? 30 : 14)}
           text={
             waiting > 0
-              ? `About ${numeral(100 * Math.round(unanswered / 100))} per second are left waiting`
+              ? `Each second: ${roughly(answered)} answered, ${roughly(unanswered)} left waiting`
               : "No one is left waiting"
           }
           hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}

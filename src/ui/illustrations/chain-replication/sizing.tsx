@@ -61,7 +61,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const dial = createDial("Replicas", LENGTHS, [length, setLength], (n) => `n = ${n}`);
   return (
     <>
-      <Scenery width={width} height={0.54 * height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={0.54 * height} rx={12} fill={SCENERY.wall} />
       <Scenery
         y={0.55 * height}
         width={width}

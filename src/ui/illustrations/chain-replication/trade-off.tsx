@@ -105,7 +105,7 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
         width={width / 2 - 4}
         height={height}
         rx={12}
-        fill={isChain ? SCENERY.sky : SCENERY.wall}
+        fill={SCENERY.wall}
       />
       {!isChain && <ExampleTag y={46} size={13} />}
       <Text y={20} text={isChain ? "Chain" : "Primary-backup"} size={size + 4} />

@@ -31,8 +31,11 @@ export function ChainLinks({ scene }: SceneProps) {
         .filter(isBetween(a, b))
         .filter(({ fate }) => fate !== "lost" || (isNext && hasStaff))
         .filter(({ label, fate }) => !(hasTrack && fate === "flying" && label.startsWith("ack")));
-      // A small picture has no partition line, so it keeps the cut link.
-      const isSplit = !hasStaff && skipped === 0 && isCutEitherWay(a, b);
+      // A cut link stays in the picture, unless the partition line stands in for it or it's an arc to a removed server.
+      const isSplit =
+        isCutEitherWay(a, b) &&
+        (skipped === 0 || (hasStaff && chain.includes(a) && chain.includes(b))) &&
+        (!hasStaff || (!hasPartition && !isLab && deciding === null));
       if (!isNext && !isSplit && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
         return null;
       // The tail's answer matters more than a write or an ack that would cover it.
