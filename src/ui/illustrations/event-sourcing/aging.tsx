@@ -70,7 +70,13 @@ function Picture({ facts: log, width, height }: PictureProps<readonly Entry[]>) 
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <Scenery x={width / 2} width={width / 2} height={floor + 12} rx={12} fill={SCENERY.sky} />
+      <rect
+        x={width / 2}
+        width={width / 2}
+        height={floor + 12}
+        rx={12}
+        style={{ fill: SCENERY.sky }}
+      />
       <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.wood} />
       <Text x={width / 4} y={24} text="Fold for every read" size={size + 2} weight={800} />
       <Text x={0.75 * width} y={24} text="Projection" size={size + 2} weight={800} />

@@ -73,7 +73,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <Scenery width={width} height={floor + 48} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={floor + 48} rx={12} style={{ fill: SCENERY.paper }} />
       {periods.map(
         ({ from, to, hue }) =>
           from !== null && (

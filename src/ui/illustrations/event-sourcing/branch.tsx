@@ -384,7 +384,12 @@ function Picture(all: PictureProps<Branch>) {
   return (
     <>
       {wall}
-      <Scenery width={width} height={floor + (isShort ? 0 : 2)} rx={10} fill={SCENERY.sky} />
+      <rect
+        width={width}
+        height={floor + (isShort ? 0 : 2)}
+        rx={10}
+        style={{ fill: SCENERY.sky }}
+      />
       {!isShort && tellers.length === 1 && (
         <rect
           y={0.74 * floor}

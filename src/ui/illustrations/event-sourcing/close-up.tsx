@@ -99,10 +99,18 @@ function Reader({
   const seen = nodeOf(client)?.outcomes?.latest?.text;
   const read = { type: "request", request: `${client} read` } as const;
   const shock = SHOCKS[seen ?? ""];
+  // A stale balance upsets her only if it's shockingly low.
+  const isUnfazed = !shock && nodeOf(client)?.outcomes?.latest?.note === "stale";
   const bubble = { x: 60, y: MIDDLE - 26, size: 15 };
   return (
     <>
-      <Person id={client} x={60} y={MIDDLE + 28} size={104} />
+      <Person
+        id={client}
+        x={60}
+        y={MIDDLE + 28}
+        size={104}
+        mood={isUnfazed ? "neutral" : undefined}
+      />
       <Chip x={60} y={MIDDLE + 80} text={client} hue="ink" look="solid" size={13} />
       {actionOn(read) && !nodeOf(client)?.waitingSince && !seen?.startsWith("Balance") ? (
         <Clickable subject={read} x={6} y={MIDDLE - 78} width={108} height={50}>

@@ -1,12 +1,14 @@
-/** The learner stops the fold at any event, to see the balance at that moment. */
+/** The learner works out which event emptied the account, and checks by stopping the fold there. */
 import { useState } from "react";
 import type { Entry } from "../../../protocols/event-sourcing/branch.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
   Bubble,
   color,
   Emblem,
+  FAINT,
   Panel,
   Person,
   SCENERY,
@@ -19,10 +21,25 @@ import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { signed } from "./parts/money.ts";
 
+const balanceAfter = (events: readonly Entry[], version: number): number =>
+  events.slice(0, version).reduce((sum, { amount }) => sum + amount, 0);
+
+/** Returns what Alice says about a guess that the account was empty after this version. */
+function replyTo(events: readonly Entry[], version: number): string {
+  const balance = balanceAfter(events, version);
+  if (balance === 0) return "★ Aha! So that’s\nwhen I was broke.";
+  return events[version - 1]!.amount > 0
+    ? "No, I’d just made\na deposit!"
+    : `No, I still had ${balance}.\nAdd up from v1!`;
+}
+
 function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
-  const [chosen, setChosen] = useState(Infinity);
+  const [{ chosen, isAdded }, setGuess] = useState({ chosen: Infinity, isAdded: true });
   const last = Math.min(chosen, facts.length);
-  const balance = facts.slice(0, last).reduce((sum, { amount }) => sum + amount, 0);
+  const balance = balanceAfter(facts, last);
+  // The sum stays hidden until the learner commits to a guess.
+  const isChecked = isAdded && chosen <= facts.length;
+  const isWon = isChecked && balance === 0;
   const [zoom, size] = width > 500 ? [1.45, 22] : [1, 13];
   const pitch = (width - 10) / 9;
   const xOf = (version: number): number => 5 + pitch * (version - 0.5);
@@ -30,28 +47,50 @@ function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
   const dial = createDial(
     "The last event to add",
     facts.map(({ version }) => version),
-    [last, setChosen],
+    [last, (version) => setGuess({ chosen: version, isAdded: false })],
     (version) => `v${version}`,
   );
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.wood} />
       <At x={0.26 * width} y={floor} scale={zoom}>
-        <Person id="c1" y={-56} size={120} mood={balance === 0 ? "happy" : "worried"} />
+        <Person id="c1" y={-56} size={120} mood={isWon ? "happy" : isChecked ? "sad" : "worried"} />
         <Bubble
           y={-122}
-          text={
-            balance === 0 ? "★ Aha! So that’s\nwhen I was broke." : "Why was my\ncard declined?"
-          }
-          hue={balance === 0 ? "good" : undefined}
+          text={isChecked ? replyTo(facts, last) : "When did I\nrun out of money?"}
+          hue={isWon ? "good" : isChecked ? "bad" : undefined}
           size={15}
         />
       </At>
       <At x={0.72 * width} y={floor} scale={zoom}>
-        <Text y={-168} text={`After v${last}: ${balance}`} size={22} weight={800} />
-        {balance === 0 && <Emblem name="magnifying-glass-tilted-left" y={-60} size={90} />}
-        {Array.from({ length: Math.min(12, balance / 10) }, (_, i) => (
+        <Text y={-168} text={`After v${last}: ${isAdded ? balance : "?"}`} size={22} weight={800} />
+        {isWon && <Emblem name="magnifying-glass-tilted-left" y={-60} size={90} />}
+        {!isAdded && (
+          <>
+            <rect
+              x={-42}
+              y={-144}
+              width={84}
+              height={144}
+              rx={6}
+              strokeWidth={2}
+              strokeDasharray="6 6"
+              style={{ fill: "none", stroke: FAINT }}
+            />
+            <At y={-72}>
+              <Button
+                label="Add them up"
+                width={124}
+                height={46}
+                onPress={() => setGuess({ chosen: last, isAdded: true })}
+              >
+                <Text text="Add them up" size={16} />
+              </Button>
+            </At>
+          </>
+        )}
+        {Array.from({ length: isAdded ? Math.min(12, balance / 10) : 0 }, (_, i) => (
           <rect
             key={i}
             x={2 * (i % 2) - 42}
@@ -75,7 +114,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Entry[]>) {
           <Text text={`v${version}\n${signed(amount)}`} size={size} />
         </At>
       ))}
-      <Cheer when={last < facts.length && balance === 0} />
+      <Cheer when={isWon} />
       {facts.length > 1 && <Thumb dial={dial} at={(version) => [xOf(version), 0.93 * height]} />}
     </>
   );
