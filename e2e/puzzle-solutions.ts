@@ -142,7 +142,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "crdt/positions": ["6.4", ["Position of the s", "5"]],
   "crdt/rules": ["2.5", ["Deliveries", "2"]],
-  "event-sourcing/history": ["1.4", ["The last event to add", "v5"]],
+  "event-sourcing/history": ["1.4", ["The last event to add", "v5"], "Add them up"],
   "failure-detection/detour": [
     "8.1",
     "Cut the direct link",
