@@ -10,7 +10,6 @@ import {
   Mark,
   Person,
   SCENERY,
-  Scenery,
   SURFACE,
   Text,
   tint,
@@ -147,7 +146,7 @@ function Picture({ facts, width, height }: PictureProps<Grid>) {
   const { left, top, column, row, size } = plan;
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Text x={left / 2} y={top - size} text="from" hue="gray" size={size} />
       {members.map((member, i) => (
         <g key={member.id}>

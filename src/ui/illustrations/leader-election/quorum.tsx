@@ -10,7 +10,6 @@ import {
   Head,
   Panel,
   SCENERY,
-  Scenery,
   Text,
   tint,
   type Drawing,
@@ -59,7 +58,7 @@ function Split({ left, quorum, width }: SplitProps) {
               y={-height / 2}
               width={side.length * pitch}
               height={height}
-              hue={payers[i] ? "good" : "gray"}
+              hue={payers[i] ? hue : "gray"}
             />
             {side.map((rank) => (
               <Emblem
@@ -75,7 +74,7 @@ function Split({ left, quorum, width }: SplitProps) {
               x={(first + last) / 2}
               y={0.35 * height}
               text={side.length * pitch > 150 ? `${side.length} votes: ${verb}` : verb}
-              hue={payers[i] ? "good" : "gray"}
+              hue={payers[i] ? hue : "gray"}
               size={font}
             />
           </g>
@@ -113,7 +112,7 @@ function Picture({ width, height }: PictureProps<null>) {
       : "Both sides can still pay";
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <ExampleTag x={8} y={font + 5} anchor="start" size={13} />
       <Text
         x={width - 12}

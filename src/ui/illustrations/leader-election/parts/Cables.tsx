@@ -276,7 +276,8 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
             !isLab &&
             (isPlanning
               ? isOffered(a, b)
-              : pairs.every((pair) => !isCutEitherWay(pair.a, pair.b))) &&
+              : pairs.every((pair) => !isCutEitherWay(pair.a, pair.b)) ||
+                (shown.length === 0 && !isCutEitherWay(a, b))) &&
             actionOn({ type: "link", from: a, to: b });
           return (
             isNamed && (

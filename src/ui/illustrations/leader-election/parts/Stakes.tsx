@@ -46,6 +46,8 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isStuck, isHidden }: St
         `${isSplit ? "Split brain: Maya pays" : isHigh ? "Maya would pay" : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
   const hue = isHidden ? "gray" : count === 0 ? "warning" : count === 1 ? "good" : "bad";
   const mood = count === 0 && !isStuck ? "worried" : count === 1 ? "happy" : "sad";
+  // A verdict next to the roof leaves room for only two full-size bills.
+  const isCrowded = count > (isHigh && !isForChild ? 2 : 3);
   const billWidth =
     BILL_WIDTH + 8 * Math.max(0, ...leaders.map(({ rank }) => String(rank).length - 1));
   if (isBrief)
@@ -85,7 +87,7 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isStuck, isHidden }: St
         </>
       )}
       {payers.slice(0, isHigh ? 3 : 6).map(({ id, rank }, i) => (
-        <At key={id} x={112 + billWidth / 2} y={(count > 3 ? 108 : 96) - i * (count > 3 ? 18 : 30)}>
+        <At key={id} x={112 + billWidth / 2} y={(isCrowded ? 108 : 96) - i * (isCrowded ? 18 : 30)}>
           {isForChild ? (
             <Emblem name="soccer-ball" size={34} />
           ) : (
@@ -94,12 +96,12 @@ export function Stakes({ leaders, rent, isBrief, isHigh, isStuck, isHidden }: St
                 x={-billWidth / 2}
                 y={-BILL_HEIGHT / 2}
                 width={billWidth}
-                height={count > 3 ? 18 : BILL_HEIGHT}
+                height={isCrowded ? 18 : BILL_HEIGHT}
                 rx={3}
                 strokeWidth={2}
                 style={{ fill: tint("green", 0.3), stroke: color(hueOfRank(rank)) }}
               />
-              <Text y={count > 3 ? -4 : 0} text={`${id}: $${rent}`} size={count > 3 ? 13 : 14} />
+              <Text y={isCrowded ? -4 : 0} text={`${id}: $${rent}`} size={isCrowded ? 13 : 14} />
             </>
           )}
         </At>
