@@ -256,7 +256,7 @@ export const pictures = [
   panel("parallel", (ops): Illustration<Calls> => ({
     type: "illustration",
     name: "observability/parallel",
-    title: "Two parallel calls share 100 ms of speedup",
+    title: "Which call should get each speedup?",
     facts: callsOf(ops),
   })),
   figureMetric("targets", (): Illustration<null> => ({

@@ -176,7 +176,11 @@ function Picture({ facts, width, height }: PictureProps<Bedroom>) {
   const middle = chat.x + 2 * chat.step;
   return (
     <>
-      <Scenery width={width} height={height} fill={isAwake ? SCENERY.wall : SCENERY.night} />
+      <rect
+        width={width}
+        height={height}
+        style={{ fill: isAwake ? SCENERY.wall : SCENERY.night }}
+      />
       <Scenery y={floor - 16} width={width} height={30} fill={SCENERY.wood} />
       {isWide && (
         <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -210,7 +214,7 @@ function Picture({ facts, width, height }: PictureProps<Bedroom>) {
         look={isAwake ? "solid" : "soft"}
         size={size}
       />
-      {(isAwake || rolledBack) && (
+      {(isAwake || rolledBack) && !durations && (
         <At x={middle} y={chat.top}>
           <Panel
             x={-2.75 * chat.step}

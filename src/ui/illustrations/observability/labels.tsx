@@ -10,7 +10,6 @@ import {
   Panel,
   Person,
   SCENERY,
-  Scenery,
   Text,
   type Drawing,
   type PictureProps,
@@ -111,7 +110,7 @@ function Picture({ width, height }: PictureProps<null>) {
     setChosen(chosen.includes(name) ? chosen.filter((one) => one !== name) : [...chosen, name]);
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.night }} />
       <ExampleTag x={width - 10} y={top / 2} anchor="end" size={13} />
       <Chip
         x={10}

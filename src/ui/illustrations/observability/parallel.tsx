@@ -1,4 +1,4 @@
-/** Two parallel calls share a fixed speedup, and the slower one decides how long Web waits. */
+/** Two parallel calls share three speedups, and the slower one decides how long Web waits. */
 import { useState } from "react";
 import type { Calls } from "../../../protocols/observability/evidence.ts";
 import {
@@ -9,19 +9,14 @@ import {
   ExampleTag,
   Person,
   SCENERY,
-  Scenery,
   Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
-
-/** The milliseconds that can be saved in total, and the longest wait that meets the goal. */
-const [SPEEDUP, GOAL] = [100, 150];
-const STOPS = Array.from({ length: SPEEDUP / 5 + 1 }, (_, i) => 5 * i);
+import { GOAL, SPEEDUPS, speedUp } from "./parts/speedups.ts";
 
 interface BarProps {
   readonly label: string;
@@ -55,62 +50,79 @@ function Bar({ label, emblem, length, oldLength, isCritical, size }: BarProps) {
   );
 }
 
-function Picture({ facts: { cart, pay }, width, height }: PictureProps<Calls>) {
-  const [saved, setSaved] = useState(0);
+function Picture({ facts, width, height }: PictureProps<Calls>) {
+  const [forCart, setForCart] = useState<readonly number[]>([]);
   const size = width > 500 ? 20 : 14;
   const left = 3.8 * size;
-  const scale = (width - left - 28) / Math.max(cart, pay, GOAL);
+  const scale = (width - left - 28) / Math.max(facts.cart, facts.pay, GOAL);
+  const times = speedUp(facts, forCart);
   const rows = [
-    { id: "cart", emblem: "shopping-cart", ms: cart, cut: saved, y: 0.56 * height },
-    { id: "pay", emblem: "credit-card", ms: pay, cut: SPEEDUP - saved, y: 0.8 * height },
-  ];
-  const wait = Math.max(...rows.map(({ ms, cut }) => ms - cut));
+    { id: "cart", emblem: "shopping-cart", y: 0.53 * height },
+    { id: "pay", emblem: "credit-card", y: 0.82 * height },
+  ] as const;
+  const wait = Math.max(times.cart, times.pay);
   const isWon = wait <= GOAL;
   const [end, goal] = [left + wait * scale, left + GOAL * scale];
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
       <path
-        d={`M${goal} ${0.4 * height} V${0.9 * height}`}
+        d={`M${goal} ${0.35 * height} V${0.9 * height}`}
         strokeWidth={4}
         style={{ stroke: color("good") }}
       />
       <Text x={goal} y={0.94 * height} text={`Goal: ${GOAL} ms`} hue="good" size={size} />
       <path
-        d={`M${end} ${0.38 * height} V${0.86 * height}`}
+        d={`M${end} ${0.33 * height} V${0.86 * height}`}
         strokeWidth={2}
         style={{ stroke: color("orange") }}
       />
-      <At x={end - size} y={0.27 * height}>
+      <At x={end - size} y={0.22 * height}>
         <Person id="c1" mood={isWon ? "happy" : "sad"} size={5 * size} />
         <Bubble
           x={-2.2 * size}
           y={-size}
           side="left"
-          text={`Both calls: ${wait} ms\n${isWon ? "That’s quick!" : `${wait - GOAL} ms to go!`}`}
+          text={`Both calls: ${wait} ms\n${isWon ? "That’s quick!" : `${wait - GOAL} ms too slow!`}`}
           hue={isWon ? "good" : "warning"}
           size={size}
         />
         {isWon && <Emblem name="party-popper" x={4 * size} size={3 * size} />}
       </At>
-      {rows.map(({ id, emblem, ms, cut, y }) => (
+      {rows.map(({ id, emblem, y }) => (
         <At key={id} x={left} y={y}>
           <Bar
-            label={`${id}: ${ms} − ${cut} = ${ms - cut} ms`}
+            label={`${id}: ${times[id]} ms`}
             emblem={emblem}
-            length={Math.max(0, ms - cut) * scale}
-            oldLength={ms * scale}
-            isCritical={ms - cut === wait}
+            length={times[id] * scale}
+            oldLength={facts[id] * scale}
+            isCritical={times[id] === wait}
             size={size}
           />
         </At>
       ))}
-      <Thumb
-        dial={createDial("Cart’s speedup", STOPS, [saved, setSaved], (ms) => `−${ms} ms`)}
-        at={(ms) => [left + (cart - ms) * scale, rows[0]!.y]}
-        isBare
-      />
+      {SPEEDUPS.map((ms, i) => {
+        const isForCart = forCart.includes(ms);
+        return (
+          <At
+            key={ms}
+            x={left + (11.4 + 4.2 * i) * size}
+            y={rows[isForCart ? 0 : 1].y - 2.6 * size}
+          >
+            <Button
+              label={`Move the ${ms} ms speedup`}
+              width={3.9 * size}
+              height={2.3 * size}
+              onPress={() =>
+                setForCart(isForCart ? forCart.filter((other) => other !== ms) : [...forCart, ms])
+              }
+            >
+              <Text text={`−${ms} ${isForCart ? "↓" : "↑"}`} size={size} />
+            </Button>
+          </At>
+        );
+      })}
       <Cheer when={isWon} />
     </>
   );
@@ -122,6 +134,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts: { cart, pay } }) =>
-    `An example: Cart takes ${cart} ms and Payments takes ${pay} ms, in parallel. Split a speedup of ${SPEEDUP} ms so that both finish within ${GOAL} ms.`,
+    `An example: Cart takes ${cart} ms and Payments takes ${pay} ms, in parallel. Share speedups of ${SPEEDUPS.join(", ")} ms between them so that both finish within ${GOAL} ms.`,
   Picture,
 } satisfies Drawing<Calls>;

@@ -198,7 +198,13 @@ function Picture(props: PictureProps<Shop>) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.night} />
+      <rect
+        y={floor}
+        width={width}
+        height={height - floor}
+        rx={12}
+        style={{ fill: SCENERY.night }}
+      />
       <At x={office} y={floor + 4}>
         <Board {...props} width={width - office - (isWide ? 4 : 0)} height={height - floor - 8} />
       </At>
