@@ -8,7 +8,6 @@ import {
   hueOf,
   Person,
   SCENERY,
-  Scenery,
   tint,
   useEnvironment,
   type Drawing,
@@ -36,7 +35,7 @@ function Picture({ facts: { shops }, width, height }: PictureProps<States>) {
   const cheer = isForChild ? "Best party ever!" : "Lovely! Same time next century?";
   return (
     <>
-      <Scenery width={width} height={height} fill={isOn ? SCENERY.dawn : SCENERY.wall} />
+      <rect width={width} height={height} style={{ fill: isOn ? SCENERY.dawn : SCENERY.wall }} />
       {isOn && <Confetti width={width} height={table} />}
       {isOn &&
         Array.from({ length: PENNANTS }, (_, i) => (
