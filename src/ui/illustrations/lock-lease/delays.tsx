@@ -17,6 +17,17 @@ import { Stop, stripOf } from "./parts/Stop.tsx";
 /** The latencies that the learner can choose, in simulated µs. */
 const LATENCIES = [0.1, 0.5, 1, 1.5, 2, 2.5, 3, 3.5, 4, 4.5, 5, 5.5, 6].map((s) => s * 1e6);
 
+/** Says what became of the first client's write, once her lease has ended. */
+function outcomeOf({ firstWrite, ending }: Delays) {
+  if (!firstWrite || !ending) return null;
+  const { client, token, newest, isAccepted } = firstWrite;
+  if (!isAccepted)
+    return { text: `${client} was late, and ${token} < ${newest}: rejected.`, hue: "bad" } as const;
+  return ending === "expired"
+    ? ({ text: `${client} was late, but ahead of token ${token + 1}.`, hue: "good" } as const)
+    : ({ text: `${client} wrote before her lease expired.`, hue: "warning" } as const);
+}
+
 function Picture(props: PictureProps<Delays>) {
   const { facts, width, height, time } = props;
   const { holder, countdown } = facts.service;
@@ -27,6 +38,7 @@ function Picture(props: PictureProps<Delays>) {
   const xOf = (span: number) => left + (width - left - 30) * Math.min(1, span / LATENCIES.at(-1)!);
   const rest = countdown ? leftOn(countdown, time) : 0;
   const rejected = facts.firstWrite?.isAccepted === false ? facts.firstWrite : null;
+  const outcome = outcomeOf(facts);
   const caption = { x: left, y: -0.5 * size - 15, anchor: "start", size } as const;
   return (
     <>
@@ -37,22 +49,22 @@ function Picture(props: PictureProps<Delays>) {
           x={0.45 * left}
           y={-6}
           size={0.5 * left}
-          token={rejected?.token ?? facts.service.token}
-          isOpen={!holder && !rejected}
+          token={outcome && facts.firstWrite ? facts.firstWrite.token : facts.service.token}
+          isOpen={!holder && !outcome}
         />
         <Text
           {...caption}
           text={
-            rejected
-              ? `${rejected.client}’s token ${rejected.token} < ${rejected.newest}, so her write is rejected.`
+            outcome
+              ? outcome.text
               : holder
                 ? `${holder}’s lease at the service: ${seconds(rest)} left`
                 : "No one has the lock."
           }
-          y={holder && !rejected ? caption.y : -2}
-          hue="orange"
+          y={holder && !outcome ? caption.y : -2}
+          hue={outcome?.hue ?? "orange"}
         />
-        {holder && !rejected && (
+        {holder && !outcome && (
           <rect
             x={left}
             y={-10}

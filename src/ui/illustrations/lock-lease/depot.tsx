@@ -425,17 +425,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             )}
         </At>
       ))}
-      {!booth && width > 500 && riders[0]?.token === null && facts.firstWrite && (
-        <Chip
-          x={x + 1.3 * person}
-          y={rowOf(0) + 30}
-          anchor="start"
-          text={facts.firstWrite.isAccepted ? "late write gets in" : "late write is rejected"}
-          hue={facts.firstWrite.isAccepted ? "bad" : "good"}
-          look="solid"
-          size={15}
-        />
-      )}
+      {!booth &&
+        width > 500 &&
+        riders[0]?.token === null &&
+        facts.ending === "expired" &&
+        facts.firstWrite && (
+          <Chip
+            x={x + 1.3 * person}
+            y={rowOf(0) + 30}
+            anchor="start"
+            text={facts.firstWrite.isAccepted ? "late write gets in" : "late write is rejected"}
+            hue={facts.firstWrite.isAccepted ? "bad" : "good"}
+            look="solid"
+            size={15}
+          />
+        )}
       {!isLab && (isCramped ? wires.toReversed() : wires)}
       {bounced && (
         <At {...(isLarge ? { x: fence - 24, y: 232 } : { x: fence - 32, y: 176, scale: 0.8 })}>

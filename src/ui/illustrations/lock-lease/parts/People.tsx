@@ -165,7 +165,9 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
         <Chip y={0.5 * size + 8} text={id} size={size > 70 ? 15 : 13} />
       </>
     );
-  const doing = nodeOf(id)?.view.caption ?? "";
+  const caption = nodeOf(id)?.view.caption ?? "";
+  // A late write can still get a seat after its client has stopped waiting for the reply.
+  const doing = caption === "gave up" && seat !== null && !facts.isLab ? "done" : caption;
   // In the lab, a ticket says nothing about the client's next turn.
   const hasTicket =
     seat !== null && (facts.isLab ? doing === "done" : !doing.startsWith("writing"));
