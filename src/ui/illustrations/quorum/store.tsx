@@ -82,7 +82,7 @@ function Replica({
               y={low - 28}
               text={city}
               hue={hueOf(city)}
-              size={isRoomy ? 17 : isLab ? 13 : 14}
+              size={isRoomy ? 17 : isLab || body < 45 ? 13 : 14}
               weight={800}
             />
             <Explained
@@ -111,7 +111,7 @@ function Replica({
             <Head
               id={client}
               mood="neutral"
-              x={(isRoomy ? 16 : 9) - body / 2}
+              x={Math.min(-15.5, (isRoomy ? 16 : 9) - body / 2)}
               y={12}
               size={isRoomy ? 21 : 15}
             />
