@@ -3,7 +3,7 @@ export const RECENT_REFILLS = [7, 13, 10];
 export const AVERAGE = RECENT_REFILLS.reduce((sum, refill) => sum + refill) / RECENT_REFILLS.length;
 export const SLOWEST = Math.max(...RECENT_REFILLS);
 
-/** Judges a refill that starts `lead` columns before the copy expires, on the slowest day. */
+/** Checks a refill that starts `lead` columns before the copy expires, on the slowest day. */
 export function verdictOn(lead: number): "late" | "early" | "right" {
   return lead < SLOWEST ? "late" : lead > SLOWEST ? "early" : "right";
 }
