@@ -120,7 +120,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
   const { processes, events } = facts.diagram;
   const messages = inLine(facts);
   const hasLabels = !facts.isLab;
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, isChallenge } = useEnvironment();
   const isNarrow = width < 500;
   const { left, right, size, xOf, trackOf, yOf } = scaleOf(facts.diagram, width, height);
   /** Returns the path of the time during which a bank has been recording any channel. */
@@ -181,7 +181,8 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
       const own = shown
         .filter(({ node, mark }) => node === id && mark)
         .toSorted((a, b) => pointOf(a)[0] - pointOf(b)[0]);
-      const row = own.length > MAX_LABELS ? own.filter((event) => event.cut) : own;
+      // In the final challenge, a payment can be anywhere, so its arrow could run through a label.
+      const row = isChallenge || own.length > MAX_LABELS ? own.filter((event) => event.cut) : own;
       const xs = labelRow(
         row.map((event) => ({ x: pointOf(event)[0], width: event.cut ? 68 : 30 })),
         left - 6,
