@@ -14,6 +14,11 @@ test("a lost ack gets Ann a second ticket", () => {
   expect(factsAt("4-ack-lost", 4.97).fans).toMatchObject([{ name: "Ann", tickets: 2 }]);
 });
 
+test("the broker has a job only once a send gets through", () => {
+  expect(factsAt("1-challenge", 1.5).lastStored).toBeNull();
+  expect(factsAt("1-challenge", 2.2).lastStored).toBe("p1.1");
+});
+
 test("a job that was deleted before the crash is lost", () => {
   expect(factsAt("3-ack-first", 1.6)).toMatchObject({ queue: [], fans: [{ state: "lost" }] });
 });

@@ -66,6 +66,8 @@ export interface Mailroom {
   /** The latest fans. Those who are inside come in the order of their tickets. */
   readonly fans: readonly Fan[];
   readonly admitted: number;
+  /** The latest job that the broker stored. */
+  readonly lastStored: string | null;
   readonly isLab: boolean;
   /** Whether the scene is about timing, and so shows its countdowns. */
   readonly hasTimers: boolean;
@@ -80,6 +82,7 @@ interface History {
     >
   >;
   readonly admitted: number;
+  readonly lastStored: string | null;
   readonly isOutOfMemory: boolean;
 }
 
@@ -157,7 +160,7 @@ function factsOf(
   { hasBin, isLab, hasTimers }: Record<"hasBin" | "isLab" | "hasTimers", boolean>,
   world: World,
 ): Mailroom {
-  const { orders, last, admitted, isOutOfMemory } = history;
+  const { orders, last, admitted, lastStored, isOutOfMemory } = history;
   const hasBothSites = isLab || world.settings.parameters["workload"] !== "off";
   const fans = orders.map(({ job, tickets }): Fan => ({
     job,
@@ -194,6 +197,7 @@ function factsOf(
     isLab,
     hasTimers,
     admitted,
+    lastStored,
   };
 }
 
@@ -202,7 +206,7 @@ export const mailroom = (id: string, { hasBin = false, isLab = false, hasTimers 
   defineMetric<History>({
     id,
     current: true,
-    start: () => ({ orders: [], last: {}, admitted: 0, isOutOfMemory: false }),
+    start: () => ({ orders: [], last: {}, admitted: 0, lastStored: null, isOutOfMemory: false }),
     on: {
       send: {
         SendMessage: (state, { body }) =>
@@ -225,6 +229,7 @@ export const mailroom = (id: string, { hasBin = false, isLab = false, hasTimers 
         },
       },
       log: {
+        accepted: (state, { job }) => ({ ...state, lastStored: job }),
         done(state, { job }, { node }) {
           const tickets = (state.orders.find((one) => one.job === job)?.tickets ?? 0) + 1;
           const others = state.orders.filter((one) => one.job !== job);

@@ -47,6 +47,7 @@ function shortened(message: Traveler, broker: string, isWide: boolean): Traveler
   // A delivery that is lost right away is marked farther down, so that its label clears the belt.
   if (fate === "lost" && from === broker && !isReply(message))
     return { ...message, label: "delivery", progress: Math.max(message.progress, 0.7) };
+  if (fate === "lost" && !isWide && label.startsWith("job ")) return { ...message, label: "job" };
   if (!label.startsWith("ack")) return message;
   if (fate === "lost") return { ...message, label: "ack" };
   return isWide ? message : { ...message, label: from === broker ? "stored" : "ack: done" };

@@ -143,7 +143,7 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
   const latest = facts.fans.at(-1);
   const wasHandedOut =
     isDelivering ||
-    latest?.state === "lost" ||
+    (latest?.state === "lost" && latest.job === facts.lastStored) ||
     facts.desks.some(({ job }) => job?.name === latest?.name);
   const deleted = isEmpty && wasHandedOut ? latest?.name : undefined;
   const isDone = facts.waitsForAck && latest?.state === "inside";
