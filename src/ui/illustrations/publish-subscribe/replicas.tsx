@@ -228,8 +228,8 @@ function Picture({ facts, width, height, time, messages: all }: PictureProps<Cop
   const [first, , last] = logs;
   return (
     <>
-      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
-      <Scenery width={orders + 8} height={height} rx={10} fill={SCENERY.grass} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <rect width={orders + 8} height={height} rx={10} style={{ fill: tint("blue", 0.12) }} />
       <Producer facts={facts} width={orders} height={height} time={time} />
       {isWide && isTall && (isLab || !isOpen) && (
         <At y={height - 40}>

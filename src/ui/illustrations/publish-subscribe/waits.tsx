@@ -3,6 +3,7 @@ import type { Waits } from "../../../protocols/publish-subscribe/close-ups.ts";
 import {
   At,
   Chip,
+  color,
   Head,
   SCENERY,
   Scenery,
@@ -25,8 +26,19 @@ function Picture({ facts: { waits, batch }, width, height }: PictureProps<Waits>
   const problem = batch < 3 ? "Too many trips to the broker" : "The batch takes too long to fill";
   return (
     <>
-      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
-      <Scenery y={yOf(GOAL)} width={width} height={floor - yOf(GOAL)} fill={SCENERY.grass} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <rect
+        y={yOf(GOAL)}
+        width={width}
+        height={floor - yOf(GOAL)}
+        style={{ fill: tint("good", 0.16) }}
+      />
+      <path
+        d={`M0 ${yOf(GOAL)} H${width}`}
+        strokeWidth={2.5}
+        strokeDasharray="8 6"
+        style={{ stroke: color("good") }}
+      />
       <Text x={left / 2} y={yOf(GOAL / 2)} text={"Goal:\n2 s"} size={size} />
       {waits.length === 10 && (
         <Chip
