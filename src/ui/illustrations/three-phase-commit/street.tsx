@@ -58,7 +58,7 @@ function Picture(props: PictureProps<Street>) {
     isFull &&
     isDown &&
     band?.isBackup &&
-    band.lock === null &&
+    band.state === "committed" &&
     shops.every((shop) => shop.isDown === (shop !== band));
   return (
     <>
