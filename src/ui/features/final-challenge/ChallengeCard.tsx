@@ -81,7 +81,7 @@ function Targets({ player }: Props) {
 /** Lists the latest plans, once there are two to compare. A click goes back to one. */
 function Attempts({ player }: Props) {
   const { challenge } = player;
-  const { scoring, rounds } = challenge;
+  const { scoring } = challenge;
   const attempts = useStore(player.state, (state) => state.attempts);
   if (attempts.length < 2) return null;
   return (
@@ -100,9 +100,7 @@ function Attempts({ player }: Props) {
                     .join(" · ")}
                 </span>
                 {score === null ? (
-                  <b data-failed>
-                    {passed} of {rounds.length} rounds
-                  </b>
+                  <b data-failed>Failed round {passed + 1}</b>
                 ) : (
                   <b>
                     {formatScore(scoring, score)}
