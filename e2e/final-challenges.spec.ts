@@ -42,7 +42,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await expect(verdictOf(page)).toContainText("Silver!");
   await expect(page.getByRole("list", { name: "Medals" })).toContainText("Silver (won)");
   const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
-  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*1 of 4/]);
+  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*Failed round 2/]);
   await tried.last().click();
   await expect(menu(page, "Write quorum (W)").locator(":checked")).toHaveText("5");
 
