@@ -12,7 +12,7 @@ import { checkMotion } from "./lesson-steps/motion.ts";
 import { checkThumbs } from "./lesson-steps/thumbs.ts";
 import { checkToys } from "./lesson-steps/toys.ts";
 import { challengeFileOf } from "./pages/final-challenge.ts";
-import { findUnreachableMoves } from "./pages/illustrations.ts";
+import { findUnreachableLaterMoves, findUnreachableMoves } from "./pages/illustrations.ts";
 import { Lab } from "./pages/lab.ts";
 import { expectPhoneFirstScreen, expectQuietFirstScreen } from "./pages/lab-checks.ts";
 import { expectLegible, expectLegibleCloseUps, SCREENS } from "./pages/legibility.ts";
@@ -291,6 +291,24 @@ for (const lesson of thinned(LESSONS)) {
     }
     expect(lab.consoleErrors).toEqual([]);
   });
+}
+
+for (const lesson of thinned(LESSONS)) {
+  const exercises = [...scenesOf(lesson).scenes.entries()].flatMap(([scene, { turn }]) =>
+    turn?.shows && turn.solution.length > 1 ? { scene, turn } : [],
+  );
+  if (exercises.length > 0)
+    test(`${lesson} keeps each exercise's next move within reach`, async ({ page }) => {
+      const reader = new Reader(page);
+      await page.emulateMedia({ reducedMotion: "reduce" });
+      await page.goto(`./#/${lesson}`);
+      await reader.waitForBeat(scenesOf(lesson).opening.caption);
+      for (const { scene, turn } of exercises) {
+        await openExercise(reader, lesson, scene);
+        const missing = await findUnreachableLaterMoves(page, turn);
+        expect.soft(missing, `exercise ${scene + 1}`).toEqual([]);
+      }
+    });
 }
 
 for (const lesson of SAMPLE.filter((id) => existsSync(`src/ui/illustrations/${id}`)))

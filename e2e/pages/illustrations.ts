@@ -142,6 +142,12 @@ const BY_LINE = /^(?:partition|stall) ([^|]+) \| ([^|]+)$/;
 const signedNumberOf = (text: string): number =>
   (text.startsWith("-") ? -1 : 1) * numberOf(text.replace(/^[+-]/, ""));
 
+/** Splits a step of a solution into its time, in simulated µs, and its move. A step without a time is at `opens`. */
+function parseStep(step: string, opens: number): { time: number; move: string } {
+  const [, amount, unit, move = step] = /^at ([\d.]+)(m?s) (.+)$/.exec(step) ?? [];
+  return { time: amount ? Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) : opens, move };
+}
+
 /**
  * Returns a sentence for each move in the open exercise's solution that its illustration has no way to make. A move on a
  * message counts only if it's the first one, and the run is put back at its start after checking it.
@@ -161,7 +167,7 @@ export async function findUnreachableMoves(
       );
   const missing: string[] = [];
   for (const [i, step] of solution.entries()) {
-    const [, amount, unit, move = step] = /^at ([\d.]+)(m?s) (.+)$/.exec(step) ?? [];
+    const { time, move } = parseStep(step, opens);
     if (IN_PANE.test(move)) continue;
     const [, node] = ON_NODE.exec(move) ?? [];
     const [, a, b] = ON_LINK.exec(move) ?? [];
@@ -187,12 +193,36 @@ export async function findUnreachableMoves(
           .some((stop) => Math.abs(Number(stop) - signedNumberOf(value!)) < 1e-6);
     } else if (/^(drop|deliver|duplicate) /.test(move)) {
       if (i > 0) continue;
-      const time = amount ? Math.round(Number(amount) * (unit === "s" ? 1e6 : 1e3)) : opens;
       await page.evaluate((to) => window.netsplit.seek(to), time);
       isReachable = await appears('[data-subject^="message"][role=button]');
       await page.evaluate((to) => window.netsplit.seek(to), opens);
     }
     if (!isReachable) missing.push(`the picture has no way to “${move}”`);
+  }
+  return missing;
+}
+
+/**
+ * Makes the open exercise's solution one move at a time, except for its last move. Returns a sentence for each move that
+ * the illustration has no way to make when its turn comes.
+ */
+export async function findUnreachableLaterMoves(page: Page, exercise: Exercise): Promise<string[]> {
+  const missing: string[] = [];
+  let now = exercise.opens;
+  for (const [i, step] of exercise.solution.slice(1).entries()) {
+    const previous = exercise.solution[i]!;
+    now = parseStep(step, parseStep(previous, now).time).time;
+    await page.evaluate(
+      async ([line, time]) => {
+        await window.netsplit.do(line);
+        await window.netsplit.seek(time);
+        // The picture of the earlier moment must be gone before the next control is looked for.
+        await new Promise((resolve) => setTimeout(resolve, 300));
+      },
+      [previous, now] as const,
+    );
+    const found = await findUnreachableMoves(page, { ...exercise, solution: [step], opens: now });
+    missing.push(...found.map((problem) => `${problem} after “${previous}”`));
   }
   return missing;
 }

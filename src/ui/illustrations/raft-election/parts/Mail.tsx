@@ -152,27 +152,22 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
   const isEnclosed = (id: string): boolean => enclosure?.ids.includes(id) ?? false;
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
-  const cut = links.filter(([a, b]) => isSevered(a, b));
   // The lab has every link between servers and any cut link of Alice's, except for those that cross the wall.
   const alices = ids
     .filter((id) => !isEnclosed(id))
     .flatMap((id) => (isCutEitherWay("c1", id) ? [["c1", id] as const] : []));
-  // A lesson has intact links only in an exercise, until the learner has cut one. All ten would make a tangle,
+  // A lesson has intact links only in an exercise. All ten would make a tangle,
   // so an election has the links from candidates to voters, and any other exercise has the short ones.
+  const isOffered = (from: string, to: string): boolean =>
+    (rivals ? rivals.includes(from) !== rivals.includes(to) : seatOf(to) - seatOf(from) <= 2) &&
+    actionOn({ type: "link", from, to }) !== null;
   const pairs = isLab
     ? [...links.filter(([a, b]) => isEnclosed(a) === isEnclosed(b)), ...alices]
     : alices.length === ids.length
       ? alices
       : enclosure
         ? []
-        : cut.length > 0
-          ? cut
-          : links.filter(
-              ([from, to]) =>
-                (rivals
-                  ? rivals.includes(from) !== rivals.includes(to)
-                  : seatOf(to) - seatOf(from) <= 2) && actionOn({ type: "link", from, to }),
-            );
+        : links.filter(([a, b]) => isSevered(a, b) || isOffered(a, b));
   // A delivered message rests on its receiver, where a leader has its crown.
   const hasRoom = ({ to }: Traveler): boolean =>
     seated.some(({ id, role }) => id === to && role !== "leader");
