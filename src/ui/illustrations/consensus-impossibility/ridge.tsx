@@ -178,6 +178,14 @@ function Mail({ facts: { hikers }, width, height, messages }: PictureProps<Ridge
       Math.abs(to - from) > 1
         ? 30 + (29 + 9 * way) * Math.sin(Math.PI * text.progress)
         : 14 * way - 12;
+    // Only the first text on a link gets an arrowhead, so that none covers an envelope.
+    const isLeading = !messages.some(
+      (one) =>
+        one.fate === "flying" &&
+        one.from === text.from &&
+        one.to === text.to &&
+        one.progress > text.progress,
+    );
     return (
       <g
         key={text.id}
@@ -186,6 +194,13 @@ function Mail({ facts: { hikers }, width, height, messages }: PictureProps<Ridge
         <Explained as="Envelope: a text on its way">
           <Envelope hue={hueFor(valueOf(text))} size={30 * scale} />
         </Explained>
+        {isLeading && (
+          <path
+            d="M18 -5 l7 5 l-7 5 Z"
+            transform={`scale(${way * scale} ${scale})`}
+            style={{ fill: color("ink") }}
+          />
+        )}
       </g>
     );
   });

@@ -140,7 +140,10 @@ export function Phone({
           </At>
         ))}
       {isOn && isSittingOut && (
-        <At x={width / 2 - 3} y={height - 3}>
+        <At
+          x={(id === senders[1] ? -1 : 1) * (width / 2 + 0.55 * row)}
+          y={id === senders[0] ? height - 0.5 * row : 0.4 * row}
+        >
           {stopwatch}
         </At>
       )}
