@@ -183,7 +183,12 @@ function Message({
   if (isCrossing)
     return (
       <At x={x} y={y - direction * (isLarge ? 16 : 11)} scale={isLarge ? 1.4 : 1}>
-        <Envelope hue={hue} size={24} />
+        <Explained
+          as="Envelope: a copy of a message, in its sender’s color"
+          forChild="Envelope: a card on its way"
+        >
+          <Envelope hue={hue} size={24} />
+        </Explained>
         <path
           d={`M${direction * 16} -5 l${direction * 6} 5 l${-direction * 6} 5 Z`}
           style={{ fill: color("ink") }}
@@ -236,10 +241,13 @@ function Message({
           </Explained>
         </g>
       )}
-      <path
-        d={`M${direction * (width / 2 + 3)} -7 l${direction * 8} 7 l${-direction * 8} 7 Z`}
-        style={{ fill: color("ink") }}
-      />
+      {/* At the end of a short route, the arrowhead would cover the recipient's face. */}
+      {(bend !== 0 || progress < 0.8) && (
+        <path
+          d={`M${direction * (width / 2 + 3)} -7 l${direction * 8} 7 l${-direction * 8} 7 Z`}
+          style={{ fill: color("ink") }}
+        />
+      )}
       <Clickable subject={{ type: "message", id }} {...area}>
         <Token choices={isNext ? ["Deliver it", "Hold it back"] : []} {...area}>
           <Balloon width={width} height={height} hue={hue} side={-direction} />

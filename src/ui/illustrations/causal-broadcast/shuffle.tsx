@@ -44,7 +44,8 @@ function Picture({ width, height }: PictureProps<null>) {
         text={isSolved ? "Different, yet causal!" : `Goal ${goal + 1} of 2: ${GOALS[goal]}`}
         hue={isSolved ? "good" : goal === 0 ? "warning" : "blue"}
         look="solid"
-        size={font}
+        size={Math.min(18, font)}
+        width={width > 500 ? 310 : 212}
       />
       <rect
         x={10}

@@ -1,4 +1,4 @@
-/** The delivery rules as a checkpoint: each entry of a timestamp has a gate, and a message must pass all three. */
+/** The delivery rules as a checkpoint: each nonzero entry of a timestamp has a gate, and a message must pass them all. */
 import type { Check, Line, Phone } from "../../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
@@ -48,7 +48,7 @@ interface RowProps {
   readonly isLarge: boolean;
 }
 
-/** Draws a message, and for each of its entries, a gate and what the rule demands. */
+/** Draws a message, and for each of its nonzero entries, a gate and what the rule demands. */
 function Row({ check, own, xOf, isLarge }: RowProps) {
   const { sender, text, vector, state, failing } = check;
   const size = isLarge ? 15 : 13;
@@ -73,6 +73,11 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         hue={state === "held" ? "warning" : "good"}
       />
       {Object.entries(vector).map(([id, count], i) => {
+        // A zero waits for nothing, so it needs no gate.
+        if (count === 0)
+          return (
+            <Text key={id} x={xOf(i)} y={-6} text="0" size={isLarge ? 30 : 21} hue={hueFor(id)} />
+          );
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const isSender = id === sender;
@@ -80,7 +85,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const test = `${isSender ? "=" : "≤"} ${allowed}`;
         const reason = `Rule ${isSender ? 1 : 2}:\n${isLarge ? `must be ${isSender ? allowed : test}` : `${count} ${test}?`}`;
         return (
-          <At key={id} x={xOf(i)} opacity={count === 0 ? 0.35 : 1}>
+          <At key={id} x={xOf(i)}>
             {state === "held" && isShut && (
               <Panel
                 hue="warning"
