@@ -141,6 +141,8 @@ export function Message({ post, ...props }: TrailProps & { readonly post: Post }
           )}
           {caption && isOut && (
             <Chip
+              // A snail can be passing on the left.
+              x={labels === "letters" ? radius : 0}
               y={Math.sign(tip[1] - from[1]) * (isLarge ? 30 : 23)}
               text={caption}
               hue={hue}
