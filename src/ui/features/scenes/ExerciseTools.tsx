@@ -14,6 +14,7 @@ import { ClientForm } from "../inspect/ClientForm.tsx";
 import { clickWord } from "./click-word.ts";
 import styles from "./Exercise.module.css";
 import { instructionsOf, liesInPicture } from "./exercise-instructions.ts";
+import { useLinkClicks } from "./figures/use-link-clicks.ts";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));
@@ -30,6 +31,7 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
   const box = useRef<HTMLDivElement>(null);
   const instructions = instructionsOf(playing);
   const usesCanvas = instructions.length > 0;
+  useLinkClicks();
   // Move the focus so that the next Tab press reaches the first tool.
   useEffect(() => {
     (usesCanvas ? document.getElementById("stage") : box.current)?.focus({ preventScroll: true });

@@ -66,16 +66,18 @@ export function Link(props: LinkProps) {
   const reach = (text: string): number =>
     CLEARANCE + ((measure(text, 13) / 2) * Math.abs(to[0] - from[0])) / length;
   const [x, y] = along(from, to, 0.5, bend);
-  const line = Array.from({ length: SEGMENTS + 1 }, (_, i) => along(from, to, i / SEGMENTS, bend));
+  const line = Array.from({ length: SEGMENTS + 1 }, (_, i) =>
+    along(from, to, i / SEGMENTS, bend),
+  ).join(" ");
   const named = hasLabel ? (flying.at(-1) ?? ended) : undefined;
   const lost = ended?.fate === "lost" ? place(ended, CLEARANCE) : null;
   const coversScissors = cut && lost && Math.hypot(lost[0] - x, lost[1] - y) < 18;
   const isMiddleFree = !cut && !hasIcon;
   return (
-    <g>
+    <g data-line={line}>
       {(cut || !props.isBare) && (
         <polyline
-          points={line.join(" ")}
+          points={line}
           strokeWidth={2}
           strokeDasharray={cut ? "3 6" : undefined}
           style={{ fill: "none", stroke: cut ? color("bad") : FAINT }}
