@@ -27,16 +27,18 @@ const SECONDS = [1, 2, 3, 4, 5, 6];
 const format = (seconds: number) => `${seconds} s`;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const wall = useDial("B’s wall clock", SECONDS, 2, format);
+  const wall = useDial("B’s wall clock", SECONDS, 6, format);
   const sent = useDial("The message’s time", SECONDS, 3, format);
-  const [hits, setHits] = useState(0);
-  const [attempt, setAttempt] = useState<{ setup: string; isHit: boolean } | null>(null);
+  const [hits, setHits] = useState<readonly string[]>([]);
+  const [attempt, setAttempt] = useState<string | null>(null);
   const message = { seconds: sent.value, count: MESSAGE_COUNT };
   const result = receive(wall.value, MEMORY, message);
   const setup = `${wall.value} ${sent.value}`;
   // The result stays hidden until the learner commits to it.
-  const delivered = attempt?.setup === setup ? attempt : null;
-  const isSolved = hits === TARGETS.length;
+  const isDelivered = attempt === setup;
+  const outcome = describeStamp(result);
+  const isSolved = hits.length === TARGETS.length;
+  const isMiss = !isSolved && !TARGETS.includes(outcome);
   const isWide = width > 500;
   const [size, left, right] = isWide ? [20, 190, width - 130] : [13, 84, width - 86];
   const [bar, board] = [0.11 * height, 0.68 * height];
@@ -48,10 +50,8 @@ function Picture({ width, height }: PictureProps<null>) {
   ] as const;
 
   function deliver(): void {
-    if (delivered) return;
-    const isHit = describeStamp(result) === TARGETS[hits];
-    setAttempt({ setup, isHit: isHit || isSolved });
-    if (isHit) setHits(hits + 1);
+    setAttempt(setup);
+    if (TARGETS.includes(outcome) && !hits.includes(outcome)) setHits([...hits, outcome]);
   }
 
   return (
@@ -64,16 +64,16 @@ function Picture({ width, height }: PictureProps<null>) {
           <Chip
             text={text}
             size={1.25 * size}
-            hue={i < hits ? "good" : i === hits ? "ink" : "gray"}
-            look={i === hits ? "solid" : i < hits ? "soft" : "open"}
+            hue={hits.includes(text) ? "good" : "ink"}
+            look={hits.includes(text) ? "soft" : "solid"}
           />
-          {i < hits && <Mark kind="check" x={3.3 * size} y={-size} size={1.2 * size} />}
+          {hits.includes(text) && <Mark kind="check" x={3.3 * size} y={-size} size={1.2 * size} />}
         </At>
       ))}
       {rows.map(({ name, emblem, hue, dial, stamp }, i) => {
         const seconds = stamp?.seconds ?? wall.value;
         const y = (0.27 + 0.155 * i) * height;
-        const isFaded = delivered !== null && seconds < result.seconds;
+        const isFaded = isDelivered && seconds < result.seconds;
         return (
           <g key={name}>
             {isWide && <Emblem name={emblem} x={40} y={y} size={46} />}
@@ -108,15 +108,15 @@ function Picture({ width, height }: PictureProps<null>) {
       <Chip
         x={0.67 * width}
         y={0.77 * height}
-        text={delivered ? `B gets ${describeStamp(result)}` : "B gets…"}
+        text={isDelivered ? (isMiss ? `${outcome} is a miss` : `B gets ${outcome}`) : "B gets…"}
         size={1.4 * size}
-        hue={delivered ? (delivered.isHit ? "good" : "bad") : "gray"}
-        look={delivered ? "solid" : "open"}
+        hue={isDelivered ? (isMiss ? "bad" : "good") : "gray"}
+        look={isDelivered ? "solid" : "open"}
       />
       <Text
         x={width / 2}
         y={0.88 * height}
-        text={delivered ? result.reason : promptOf(hits)}
+        text={isDelivered ? result.reason : promptOf(isSolved)}
         size={isWide ? 19 : 13}
       />
       <ExampleTag x={width - 8} y={height - 16} anchor="end" size={13} />
@@ -125,8 +125,8 @@ function Picture({ width, height }: PictureProps<null>) {
   );
 }
 
-const promptOf = (hits: number): string =>
-  hits < TARGETS.length ? `Can you make B get ${TARGETS[hits]}?` : "You hit all three targets!";
+const promptOf = (isSolved: boolean): string =>
+  isSolved ? "You hit all three targets!" : "Make B get each target, in any order.";
 
 export default {
   sizes: [
@@ -134,6 +134,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    `B remembers ${describeStamp(MEMORY)}, and a message has the counter #${MESSAGE_COUNT}. Set B’s wall clock and the message’s time so that B gets these timestamps in turn: ${TARGETS.join(", ")}.`,
+    `B remembers ${describeStamp(MEMORY)}, and a message has the counter #${MESSAGE_COUNT}. Set B’s wall clock and the message’s time so that B gets these timestamps, in any order: ${TARGETS.join(", ")}.`,
   Picture,
 } satisfies Drawing<null>;

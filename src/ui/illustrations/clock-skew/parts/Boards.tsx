@@ -69,7 +69,8 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
       const end = start + ((tip[0] - start) * NUMBER.depth) / (tip[1] - top);
       return x > Math.min(start, end) - NUMBER.reach && x < Math.max(start, end) + NUMBER.reach;
     });
-  const isNumbered = !isNarrow && span <= 10 && bottom - top > 2 * NUMBER.depth;
+  const isNumbered =
+    span <= (isNarrow ? 7 : 10) && bottom - top > (isNarrow ? 3 : 2) * NUMBER.depth;
   return (
     <>
       {notches.map(

@@ -62,7 +62,7 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
               key={spot}
               x={spot}
               y={y + 27}
-              text={["at B", "at C", "later"][i]!}
+              text={["at B", "at C", "C, 1 s later"][i]!}
               size={14}
               hue="blue"
             />
@@ -79,7 +79,7 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
       <Chip
         x={x}
         y={y + 29}
-        text={["Save at B", "Save at C", "Save later"][chosen]!}
+        text={["Save at B", "Save at C", "C, 1 s later"][chosen]!}
         hue={hue}
         look="solid"
         size={size}
