@@ -24,6 +24,16 @@ test.each([
   expect(figure).toHaveProperty(`facts.${path}`, value);
 });
 
+test("different hits get different cats, and a hit that is counted twice gets the same one", () => {
+  const partial = figureOf(play(scenario, `crash s1; crash s2; crash s3; ${SEARCH}`, 4), "library");
+  expect(partial).toHaveProperty("facts.hits.0", { shard: 3, score: 91, emblem: "black-cat" });
+  expect(partial).toHaveProperty("facts.hits.2.score", 66);
+  expect(partial).not.toHaveProperty("facts.hits.2.emblem", "black-cat");
+  expect(figureOf(play(scenario, "8-counted-twice.txt", 1.5), "library")).toMatchObject({
+    facts: { hits: [{ emblem: "black-cat" }, { emblem: "black-cat" }, {}] },
+  });
+});
+
 test.each([
   ["2-straggler", 1],
   ["5-hedge", 2],

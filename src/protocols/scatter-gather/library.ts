@@ -49,13 +49,27 @@ export interface Library {
   readonly searched: number;
 }
 
+/** Picks each hit's picture. Only two copies of the same hit look alike, unless the pictures run out. */
+function emblemsOf(
+  hits: readonly { readonly shard: number; readonly score: number }[],
+  pictures: readonly string[],
+): string[] {
+  const chosen: string[] = [];
+  for (const { shard, score } of hits) {
+    const twin = chosen[hits.findIndex((hit) => hit.shard === shard && hit.score === score)];
+    const usual = pictures[score % pictures.length]!;
+    chosen.push(twin ?? [usual, ...pictures].find((one) => !chosen.includes(one)) ?? usual);
+  }
+  return chosen;
+}
+
 export const library: typeof timeline = {
   ...timeline,
   id: "library",
   figure(search, world): Illustration<Library> {
     const { asked, began, hedged, ended, waited, isAnswered, responses, originals } = search;
     const { hits = [], searched = 0, word = "" } = search.reply ?? {};
-    const pictures = picturesFor(word);
+    const emblems = emblemsOf(hits, picturesFor(word));
     const leaves = world.nodes.filter(({ spec }) => spec.kind === LEAF);
     const root = world.node(ROOT).index;
     const delayOf = (from: number, to: number) =>
@@ -85,11 +99,7 @@ export const library: typeof timeline = {
         isAnswered,
         hedgeDelay: timeTo("hedge", world.settings),
         deadline: ruleOn(world.settings, DEADLINE) ? timeTo("deadline", world.settings) : null,
-        hits: hits.map(({ shard, score }) => ({
-          shard,
-          score,
-          emblem: pictures[score % pictures.length]!,
-        })),
+        hits: hits.map(({ shard, score }, i) => ({ shard, score, emblem: emblems[i]! })),
         searched,
       },
     };

@@ -8,6 +8,7 @@ import {
   Explained,
   FAINT,
   Handle,
+  Mark,
   SCENERY,
   Text,
   tint,
@@ -31,7 +32,7 @@ export function Forecast({
   height,
 }: ForecastProps) {
   const { nodeOf } = useEnvironment();
-  const [left, size] = width > 500 ? [80, 16] : [62, 13];
+  const [left, size] = width > 500 ? [112, 16] : [84, 13];
   const axis = height - 50;
   const row = (axis - 32) / leaves.length;
   const xOf = (time: number) => left + ((width - left - 22) * Math.min(time, LENGTH)) / LENGTH;
@@ -71,21 +72,24 @@ export function Forecast({
         </g>
       ))}
       {leaves.map(({ id }, i) => {
+        const arrival = Math.min(tripTo(i), hedgeDelay + tripTo(i + 1));
         const bar = (from: number, trip: number) => ({
           x: xOf(from),
           width: xOf(from + trip) - xOf(from),
           height: 0.4 * row,
           rx: 3,
+          fillOpacity: from + trip > arrival ? 0.4 : 1,
           ...(trip === Infinity && { fillOpacity: 0.15, strokeDasharray: "3 4" }),
         });
         const isHedged = tripTo(i) > hedgeDelay;
-        const arrival = Math.min(tripTo(i), hedgeDelay + tripTo(i + 1));
-        const isRescued = arrival < tripTo(i);
         return (
           <At key={id} y={32 + (i + 0.5) * row}>
             <Text x={9} anchor="start" text={`Shard ${i + 1}`} hue={shardHue(i + 1)} size={size} />
             <Explained
-              as={tripTo(i) < LENGTH && "Bar: the query’s round trip, dashed if it never ends"}
+              as={
+                tripTo(i) < LENGTH &&
+                "Bar: the query’s round trip, pale if it loses, dashed if it never ends"
+              }
             >
               <rect
                 {...bar(0, tripTo(i))}
@@ -101,15 +105,12 @@ export function Forecast({
                 />
               </Explained>
             )}
-            {arrival <= end && (
-              <Explained as="Cat: rides the bar that finishes first, if it beats the deadline">
-                <Emblem
-                  name="cat-face"
-                  x={xOf((arrival + (isRescued ? hedgeDelay : 0)) / 2)}
-                  y={(isRescued ? 0.2 : isHedged ? -0.2 : 0) * row}
-                  size={0.75 * row}
-                />
+            {arrival <= end ? (
+              <Explained as="Cat: this shard’s hits beat the deadline">
+                <Emblem name="cat-face" x={left - size} size={Math.min(0.9 * row, 1.7 * size)} />
               </Explained>
+            ) : (
+              <Mark kind="cross" x={left - size} size={1.2 * size} />
             )}
           </At>
         );
