@@ -20,6 +20,7 @@ import { GOAL, SPEEDUPS, speedUp } from "./parts/speedups.ts";
 
 interface BarProps {
   readonly label: string;
+  readonly chain: string;
   readonly emblem: string;
   readonly length: number;
   readonly oldLength: number;
@@ -27,8 +28,9 @@ interface BarProps {
   readonly size: number;
 }
 
-function Bar({ label, emblem, length, oldLength, isCritical, size }: BarProps) {
+function Bar({ label, chain, emblem, length, oldLength, isCritical, size }: BarProps) {
   const bar = { y: -1.2 * size, height: 2.4 * size, rx: 6, strokeWidth: 2 };
+  const critical = size > 14 ? `critical path: ${chain}` : "critical path";
   const hue = isCritical ? "orange" : "blue";
   return (
     <>
@@ -45,7 +47,7 @@ function Bar({ label, emblem, length, oldLength, isCritical, size }: BarProps) {
         width={length}
         style={{ fill: tint(hue, isCritical ? 0.55 : 0.2), stroke: color(hue) }}
       />
-      {isCritical && <Text x={10} anchor="start" text="critical path" size={size} />}
+      <Text x={8} anchor="start" text={isCritical ? critical : chain} size={size} />
     </>
   );
 }
@@ -57,8 +59,8 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
   const scale = (width - left - 28) / Math.max(facts.cart, facts.pay, GOAL);
   const times = speedUp(facts, forCart);
   const rows = [
-    { id: "cart", emblem: "shopping-cart", y: 0.53 * height },
-    { id: "pay", emblem: "credit-card", y: 0.82 * height },
+    { id: "cart", chain: "cart → db", emblem: "shopping-cart", y: 0.53 * height },
+    { id: "pay", chain: "pay → bank", emblem: "credit-card", y: 0.82 * height },
   ] as const;
   const wait = Math.max(times.cart, times.pay);
   const isWon = wait <= GOAL;
@@ -90,10 +92,11 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
         />
         {isWon && <Emblem name="party-popper" x={4 * size} size={3 * size} />}
       </At>
-      {rows.map(({ id, emblem, y }) => (
+      {rows.map(({ id, chain, emblem, y }) => (
         <At key={id} x={left} y={y}>
           <Bar
             label={`${id}: ${times[id]} ms`}
+            chain={chain}
             emblem={emblem}
             length={times[id] * scale}
             oldLength={facts[id] * scale}

@@ -268,7 +268,7 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
         .filter(([, b]) => delayOf(b, plan) > 0)
         .map(([a, b]) => {
           const [x, y] = along(startOf(a, b), [at(b)[0] - half, at(b)[1] + 10], 0.5);
-          return <Emblem key={b} name="snail" x={x} y={y} size={30} />;
+          return <Emblem key={b} name="snail" x={x} y={y - 20} size={30} />;
         })}
       {pairs.filter(isFailing).map(([a, b]) => (
         <Arrow

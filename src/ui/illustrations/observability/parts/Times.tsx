@@ -16,7 +16,7 @@ export function Times({
   const size = width > 450 ? 18 : 13;
   const chart = width - 8.3 * size;
   const step = (chart - 10) / (orders.length || 1);
-  const mark = Math.min(28, step);
+  const mark = Math.min(28, 0.8 * step);
   const lines = [
     ["p99", p99],
     ["limit", limit],
@@ -38,7 +38,7 @@ export function Times({
             />
             <Head
               x={8.5 + (i + 0.5) * step}
-              y={yOf(outcome === "good" ? ms : p99) - 0.65 * mark}
+              y={yOf(0) - 0.7 * mark}
               size={mark}
               // Look 0 is Alice, and these are other customers.
               look={1 + (i % 7)}

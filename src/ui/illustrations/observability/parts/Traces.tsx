@@ -155,7 +155,7 @@ function Waterfall({
       {hasAxis &&
         ticksOf(length).map((ms) => (
           <At key={ms} x={left + ms * scale}>
-            <path d={`M0 ${top} V${bottom + 2}`} style={{ stroke: FAINT }} />
+            <path d={`M0 ${top} V${bottom - 2}`} style={{ stroke: FAINT }} />
             <Text y={bottom + 11} text={`${ms} ms`} size={13} hue="gray" weight={500} />
           </At>
         ))}
