@@ -9,17 +9,15 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Decision } from "./parts/Decision.tsx";
 import { City, HUES, Officer, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 
 /** `spread` is the distance between the generals, and `props` is the scenery's scale. */
-const WIDE = { spread: 78, row: 46, person: 56, token: 26, props: 0.85 };
-const NARROW = { spread: 49, row: 36, person: 40, token: 20, props: 0.55 };
+const WIDE = { spread: 78, row: 42, person: 54, token: 24, props: 0.85 };
+const NARROW = { spread: 49, row: 36, person: 40, token: 17, props: 0.55 };
 
-function Picture({
-  facts: { commander, lieutenants, outcome },
-  width,
-  height,
-}: PictureProps<Siege>) {
+function Picture({ facts, width, height }: PictureProps<Siege>) {
+  const { commander, lieutenants, outcome } = facts;
   const isWide = width > 500;
   const { spread, row, person, token, props } = isWide ? WIDE : NARROW;
   const generals = [commander, ...lieutenants];
@@ -61,7 +59,17 @@ function Picture({
                 mood={!outcome ? "neutral" : isTraitor === (outcome === "split") ? "happy" : "sad"}
               />
               {i === 0 && <Crown y={-0.56 * person} size={0.36 * person} />}
-              {!isTraitor && <Token y={person / 2 + token / 4} plan={obeys} size={token} />}
+              {!isTraitor && (
+                <Token x={0.44 * person} y={0.04 * person} plan={obeys} size={token} />
+              )}
+              {(i > 0 || isWide) && (
+                <Chip y={person / 2 + 2} text={id} hue={isTraitor ? "bad" : "gray"} size={13} />
+              )}
+              {i > 0 && !isTraitor && (
+                <At y={person / 2 + 24}>
+                  <Decision general={general} facts={facts} isTight />
+                </At>
+              )}
             </At>
           </g>
         );

@@ -21,7 +21,6 @@ import { inFlight, planIn } from "./parts/trips.ts";
 
 const WORDS = { attack: "climb", retreat: "dive" } as const;
 const TILTS = { victory: -7, safe: 11, split: 0 };
-const BODY = "M-330 -60 H230 Q310 -56 345 20 Q340 76 250 76 H-210 Q-300 50 -330 -60 Z";
 const CLOUD = "M-50 14 a18 18 0 0 1 8 -34 a28 28 0 0 1 52 -8 a22 22 0 0 1 36 42 Z";
 
 const wordFor = ({ isTraitor, obeys }: General) =>
@@ -44,6 +43,8 @@ function Picture({
   const tilt = outcome ? TILTS[outcome] : 0;
   const [first] = lieutenants;
   const tally = first?.obeys && first.votes.map(({ plan }) => WORDS[plan ?? "retreat"]).join(", ");
+  // The labels don't shrink on a phone, so the plane needs a deeper belly to hold them.
+  const belly = scale < 1 ? 136 : 92;
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
@@ -56,12 +57,12 @@ function Picture({
       <At x={width / 2} y={height / 2} rotate={tilt}>
         <At scale={scale}>
           <path
-            d="M-330 -60 L-335 -150 H-290 L-215 -60 Z M-60 76 L-130 160 H-75 L90 76 Z"
+            d={`M-330 -60 L-335 -150 H-290 L-215 -60 Z M-60 ${belly} l-70 70 h55 l165 -70 Z`}
             {...outline}
             style={{ fill: tint("blue", 0.6) }}
           />
           <path
-            d={BODY}
+            d={`M-330 -60 H230 Q310 -56 345 20 Q340 ${belly} 250 ${belly} H-230 Q-315 ${belly - 26} -330 -60 Z`}
             {...outline}
             style={{ fill: `light-dark(${SURFACE}, ${SCENERY.stone})` }}
           />
@@ -118,7 +119,7 @@ function Picture({
                 </Clickable>
               </At>
               {general === commander && <Crown y={-38 * scale} size={22 * scale} />}
-              <At y={46 * scale} rotate={-tilt}>
+              <At y={56 * scale} rotate={-tilt}>
                 <Chip
                   x={scale < 1 && general === commander ? -10 : 0}
                   y={scale < 1 ? 1 : -13}

@@ -41,6 +41,7 @@ function Picture({
   // In a role-play, the learner sees the traitors only once their lieutenant has decided.
   const exposed = you === null || (obeys && deciding === null) ? traitors : [];
   const isFooled = !traitors.includes(order.from) && obeys !== null && obeys !== order.plan;
+  const rowOf = (speaker: string) => branches.findIndex(({ about }) => about === speaker);
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -78,8 +79,8 @@ function Picture({
               strokeWidth={1.6}
               style={{ fill: SCENERY.paper, stroke: EDGE }}
             />
-            {versions.map(({ from, plan }, k) => (
-              <At key={from} x={x} y={top + step * (k + 0.5)}>
+            {versions.map(({ from, plan }) => (
+              <At key={from} x={x} y={top + step * (i === 0 ? 0.5 : rowOf(from) + 0.5)}>
                 {exposed.includes(from) &&
                   !exposed.includes(about) &&
                   plan !== versions[0]!.plan && (

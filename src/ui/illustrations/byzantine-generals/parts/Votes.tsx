@@ -13,16 +13,22 @@ interface VotesProps {
 
 const SMALLEST = 17;
 const LONGEST_ROW = 4;
+const SMALLEST_WITH_BADGE = 30;
 
 /**
  * Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. A
- * crowded board has two rows of votes instead.
+ * crowded board has two rows of votes instead, with each face on its vote's corner if there's room.
  */
 export function Votes({ votes, room, largest, isSigned, commander }: VotesProps) {
   const hasFaces = votes.length <= LONGEST_ROW && room / votes.length >= SMALLEST;
   const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
   const cell = Math.min(largest, room / columns);
   const width = cell * columns;
+  const hasBadges = !hasFaces && cell >= SMALLEST_WITH_BADGE;
+  const face = hasFaces ? { x: 0, y: -0.82 * cell } : { x: -0.22 * cell, y: -0.2 * cell };
+  const token = hasBadges
+    ? { x: 0.16 * cell, y: 0.17 * cell, size: 0.6 * cell }
+    : { size: 0.9 * cell };
   return (
     <g>
       <rect
@@ -39,19 +45,25 @@ export function Votes({ votes, room, largest, isSigned, commander }: VotesProps)
           x={cell * ((i % columns) + 0.5) - width / 2}
           y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
         >
-          {hasFaces && (
+          {(hasFaces || hasBadges) && (
             <Explained
               as="Face on a board: the source of the vote below it"
               forChild="Little face: who said it"
             >
-              <Head id={from} mood="neutral" y={-0.82 * cell} size={0.62 * cell} />
+              <Head id={from} mood="neutral" {...face} size={(hasFaces ? 0.62 : 0.48) * cell} />
             </Explained>
           )}
-          {hasFaces && from === commander && <Crown y={-1.12 * cell} size={0.42 * cell} />}
+          {(hasFaces || hasBadges) && from === commander && (
+            <Crown
+              x={face.x}
+              y={face.y - (hasFaces ? 0.3 : 0.22) * cell}
+              size={(hasFaces ? 0.42 : 0.32) * cell}
+            />
+          )}
           <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
-            {isAssumed && <Token plan={null} size={0.9 * cell} />}
+            {isAssumed && <Token plan={null} {...token} />}
             <At opacity={isForged || isAssumed ? 0.4 : 1}>
-              <Token plan={plan} size={0.9 * cell} />
+              <Token plan={plan} {...token} />
             </At>
           </Explained>
           {isSigned && plan && (
