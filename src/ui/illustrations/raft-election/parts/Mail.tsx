@@ -152,6 +152,7 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
   const isSevered = (a: string, b: string): boolean => isCut(a, b) && isCut(b, a);
   const isEnclosed = (id: string): boolean => enclosure?.ids.includes(id) ?? false;
   const links = ids.flatMap((a, i) => ids.slice(i + 1).map((b) => [a, b] as const));
+  const cut = links.filter(([a, b]) => isSevered(a, b));
   // The lab has every link between servers and any cut link of Alice's, except for those that cross the wall.
   const alices = ids
     .filter((id) => !isEnclosed(id))
