@@ -1,4 +1,7 @@
-/** This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip. The learner can then stretch the trip and make its two directions unequal. */
+/**
+ * This picture shows a reply that carries a replica's time, and the estimate from adding half of the round trip.
+ * The learner can then stretch the trip and make its two directions unequal.
+ */
 import { useState } from "react";
 import type { RoundTrip } from "../../../protocols/hybrid-logical-clocks/round-trip.ts";
 import {
