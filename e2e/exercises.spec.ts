@@ -507,7 +507,13 @@ test("an untimed exercise offers the moves of its start, and counts a double cli
     await expect(reader.caption).toHaveText("Solved!");
   };
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/raft-replication?scene=7.exercise");
+  // This untimed version of the exercise is won by crashing A at the start, which erases Oslo.
+  const link = editedLesson(
+    "raft-replication",
+    /`goal after 5s before 5\.555s n1 CRASHES`.*`solution at 5\.48s crash n1`/g,
+    "`goal c2 RETURNS read: ok, value Rome` `ends 12s` `solution at 5.3s crash n1` `untimed`",
+  );
+  await page.goto(`./${link}?scene=7.exercise`);
   await expect(reader.caption).toContainText("Take your time");
   // By the end, the exercise's own script has crashed A.
   await lab.goTo(60);
