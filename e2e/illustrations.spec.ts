@@ -44,21 +44,22 @@ test("a click on a link's line cuts that link, and a click beside it does nothin
 }) => {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/agents?scene=1.exercise");
-  const button = page.locator('#stage [data-subject="link c1 a1"][role=button]');
-  await expect(button).toBeVisible();
-  const { x, y } = await button
-    .locator("..")
-    .locator("> polyline")
-    .evaluate((line: SVGPolylineElement) => {
-      const point = line.getPointAtLength(0.8 * line.getTotalLength());
-      const onScreen = point.matrixTransform(line.getScreenCTM()!);
-      return { x: onScreen.x, y: onScreen.y };
-    });
-  await page.mouse.click(x, y + 24);
-  await page.mouse.click(x, y + 3);
+  const clickBelowLine = async (agent: string, distance: number): Promise<void> => {
+    const { x, y } = await page
+      .locator(`#stage g:has(> [data-subject="link c1 ${agent}"][role=button]) > polyline`)
+      .evaluate((line: SVGPolylineElement) => {
+        const point = line.getPointAtLength(0.8 * line.getTotalLength());
+        const onScreen = point.matrixTransform(line.getScreenCTM()!);
+        return { x: onScreen.x, y: onScreen.y };
+      });
+    await page.mouse.click(x, y + distance);
+  };
+  // The clicks are near different links, so the first one would show up as a second cut.
+  await clickBelowLine("b1", 24);
+  await clickBelowLine("a1", 3);
+  await expect(page.locator('#stage [data-subject="link c1 a1"] circle[r="11"]')).toBeVisible();
   const cuts = new Reader(page).text.getByText("You cut the link");
   await expect(cuts).toHaveCount(1);
-  await expect(page.locator('#stage [data-subject="link c1 a1"] circle[r="11"]')).toBeVisible();
 });
 
 test("a leader gets no votes across a partition that its followers haven't noticed", async ({
