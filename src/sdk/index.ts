@@ -291,7 +291,7 @@ export type {
 } from "./view/view.ts";
 export { valueColor } from "./view/value-color.ts";
 export type { VisualMetric } from "./view/visual-metric.ts";
-export { numeral, plural } from "../sim/text/plural.ts";
+export { listOf, numeral, plural } from "../sim/text/plural.ts";
 
 // Data structures
 export * as replicatedLog from "./structures/log.ts";

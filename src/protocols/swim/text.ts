@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatSeconds,
+  listOf,
   plural,
   integerRange,
   type LogEvents,
@@ -21,20 +22,18 @@ type Question = Pick<Silence, "member" | "asked"> & { readonly suspected: boolea
 /** `hasty` means that the member was declared failed without being suspected first. */
 type Verdict = Member & Partial<Silence> & { readonly hasty: boolean };
 
-const listed = (names: readonly NodeId[]) => names.join(", ");
-
 export const logEvents = {
   "asks-others": (n, { member, asked, suspected }: Question) => ({
     label: "asks others",
-    eli5: `${member} doesn’t answer, so ${n} asks ${listed(asked)} to try calling.`,
-    expert: `${n} got no ack from ${member} within a round trip, so it sends a ping-req to ${listed(asked)}.`,
+    eli5: `${member} doesn’t answer, so ${n} asks ${listOf(asked)} to try calling.`,
+    expert: `${n} got no ack from ${member} within a round trip, so it sends a ping-req to ${listOf(asked)}.`,
     source: "Das, Gupta & Motivala 2002 §3.1",
     weight: suspected ? "detail" : "event",
   }),
   suspects: (n, { member, incarnation, asked }: Silence) => ({
     label: "suspects",
     eli5: `No one can reach ${member}. ${n} puts a question mark next to the name and starts telling the others.`,
-    expert: `${n} got no ack from ${member}, ${listed(asked) ? `directly or through ${listed(asked)}` : "and asked no helpers"}. It suspects ${member} (incarnation ${incarnation}) and starts the suspicion timeout.`,
+    expert: `${n} got no ack from ${member}, ${asked.length > 0 ? `directly or through ${listOf(asked)}` : "and asked no helpers"}. It suspects ${member} (incarnation ${incarnation}) and starts the suspicion timeout.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
     weight: "turn",
   }),
