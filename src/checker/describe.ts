@@ -1,4 +1,5 @@
 /** Describes operations and verdicts in English, both for beginners (ELI5, "explain like I'm five") and for experts. */
+import { listOf } from "../sim/text/plural.ts";
 import { formatSeconds } from "../sim/time.ts";
 import { actionsOf, type History, type HistoryOperation } from "./operation.ts";
 import { equal, isMap } from "./value.ts";
@@ -35,8 +36,7 @@ export function describePossible(
   possible: readonly unknown[],
   seen: unknown,
 ): string {
-  const values = possible.map(formatValue);
-  const list = [values.slice(0, -1).join(", "), values.at(-1)].filter(Boolean).join(" or ");
+  const list = listOf(possible.map(formatValue), "or");
   return `During this ${op.f} the register could hold only ${list}, not ${formatValue(seen)}.`;
 }
 

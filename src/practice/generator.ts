@@ -43,10 +43,3 @@ export function gradeParts(parts: readonly Part[], praise: string): Grade {
     marks: Object.fromEntries(parts.map(({ id, mark }) => [id, mark])),
   };
 }
-
-/** Joins items as in “a, b, and c.” */
-export function listOf(items: readonly (string | number)[]): string {
-  return items.length < 3
-    ? items.join(" and ")
-    : `${items.slice(0, -1).join(", ")}, and ${items.at(-1)}`;
-}

@@ -2,6 +2,7 @@
  * Describes an intervention, such as a crash or a dropped message. Each gets a simple sentence for children and a
  * technical sentence for other readers.
  */
+import { listOf } from "../sim/text/plural.ts";
 import type { Latency } from "../sim/conditions.ts";
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
@@ -245,9 +246,9 @@ function sides(groups: readonly (readonly string[])[], between: string): string 
 }
 
 function list(names: readonly string[]): string {
-  if (names.length > MANY)
-    return `${names.slice(0, FEW).join(", ")}, and ${names.length - FEW} others`;
-  return new Intl.ListFormat("en-US").format(names);
+  return listOf(
+    names.length > MANY ? [...names.slice(0, FEW), `${names.length - FEW} others`] : names,
+  );
 }
 
 function describeLatency(latency: Latency): string {

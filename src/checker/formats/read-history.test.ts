@@ -88,7 +88,7 @@ describe("formats", () => {
       ].join("\n"),
     );
     expect(format).toBe("Jepsen log");
-    expect(note).toBe("Detected “cas-register” because its functions are write, cas and read.");
+    expect(note).toBe("Detected “cas-register” because its functions are write, cas, and read.");
     expect(history.operations.map(summarize)).toEqual([
       ["0", "write", null, 3, undefined, "ok"],
       ["1", "cas", null, [0, 4], undefined, "fail"],

@@ -1,3 +1,4 @@
+import { listOf } from "../../sim/text/plural.ts";
 import { nearest } from "../../sim/suggest.ts";
 import { HistoryError } from "../history-error.ts";
 import type { History, HistoryOperation } from "../operation.ts";
@@ -17,7 +18,7 @@ export function modelFor(history: History): { readonly model: AnyModel; readonly
   if (!model) {
     const [best] = [...MODELS].sort((a, b) => knownTo(b, functions) - knownTo(a, functions));
     const op = all.find(({ f }) => !best!.functions.includes(f))!;
-    const others = list(functions.filter((f) => f !== op.f));
+    const others = listOf(functions.filter((f) => f !== op.f));
     const known = MODELS.flatMap((other) => [...other.functions]);
     const near = known.includes(op.f) ? null : nearest(op.f, known, 1);
     const why =
@@ -26,7 +27,7 @@ export function modelFor(history: History): { readonly model: AnyModel; readonly
         : `no model supports the function “${op.f}” together with ${others}`;
     const instead =
       near === null
-        ? `the models are ${list(MODELS.map(({ id }) => id))}`
+        ? `the models are ${listOf(MODELS.map(({ id }) => id))}`
         : `did you mean “${near}”?`;
     throw new HistoryError(op.line ?? 0, `${why}; ${instead}`);
   }
@@ -66,7 +67,7 @@ function noteOf({ id }: AnyModel, functions: readonly string[]): string {
     return `Detected “${id}” from the shape of its values.`;
   return functions.length === 1
     ? `Detected “${id}” because its function is ${functions[0]}.`
-    : `Detected “${id}” because its functions are ${list(functions)}.`;
+    : `Detected “${id}” because its functions are ${listOf(functions)}.`;
 }
 
 /**
@@ -88,7 +89,7 @@ export function validateFunctions(history: History, model: AnyModel): void {
   if (op)
     throw new HistoryError(
       op.line ?? 0,
-      `a ${model.id} has no function “${op.f}”; it has ${list(model.functions)}`,
+      `a ${model.id} has no function “${op.f}”; it has ${listOf(model.functions)}`,
     );
 }
 
@@ -107,10 +108,4 @@ function looksLikeBank(operations: readonly HistoryOperation[]): boolean {
       isMap(output) &&
       Object.values(output).every((item) => typeof item === "number"),
   );
-}
-
-function list(words: readonly string[]): string {
-  return words.length < 2
-    ? words.join("")
-    : `${words.slice(0, -1).join(", ")} and ${words.at(-1)!}`;
 }

@@ -1,4 +1,5 @@
 /** Describes the faults that are currently in effect, such as `n3 is down`. */
+import { listOf } from "../../sim/text/plural.ts";
 import type { LabGuide } from "../../sdk/teaching/lab-guide.ts";
 import type { RunSnapshot } from "./activity.ts";
 import type { NodeFrame } from "./frame.ts";
@@ -17,10 +18,9 @@ const MAX_NAMES = 5;
 
 /** Joins names with the serial comma: `n1, n2, and n3`. */
 export function listNames(names: readonly string[]): string {
-  const shown =
-    names.length > MAX_NAMES ? [...names.slice(0, 3), `${names.length - 3} others`] : names;
-  if (shown.length < 3) return shown.join(" and ");
-  return `${shown.slice(0, -1).join(", ")}, and ${shown.at(-1)}`;
+  return listOf(
+    names.length > MAX_NAMES ? [...names.slice(0, 3), `${names.length - 3} others`] : names,
+  );
 }
 
 /** Returns the active faults, the most drastic first. */

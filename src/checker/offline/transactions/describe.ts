@@ -1,4 +1,5 @@
 /** Describes transaction anomalies in English. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { formatSeconds } from "../../../sim/time.ts";
 import { formatValue } from "../../describe.ts";
 import type { Arrow, Consistency } from "../../verdict.ts";
@@ -76,7 +77,7 @@ function at(time: number | null | undefined): string {
 }
 
 function describeSimply(anomaly: string, names: readonly string[]): string {
-  const all = `${names.slice(0, -1).join(", ")} and ${names.at(-1)}`;
+  const all = listOf(names);
   if (anomaly.endsWith("-realtime"))
     return `${all} don't fit any order that puts finished transactions before later ones`;
   if (anomaly.endsWith("-process"))

@@ -1,4 +1,5 @@
 /** Generates and grades questions about the termination protocols of 2PC and 3PC (BHG 1987, ch. 7). */
+import { listOf } from "../../../sim/text/plural.ts";
 import type { NodeState } from "#sdk";
 import { scenario } from "../../../lessons/three-phase-commit/scenario.ts";
 import type { Progress } from "../../../protocols/three-phase-commit/participant.ts";
@@ -6,7 +7,7 @@ import type { CoordinatorRecord } from "../../../protocols/two-phase-commit/coor
 import type { ParticipantRecord } from "../../../protocols/two-phase-commit/participant-state.ts";
 import { keepDrawing, type Random } from "../../random.ts";
 import { Director, nodeIds } from "../../director.ts";
-import { gradeParts, listOf, markOf, type Generator } from "../../generator.ts";
+import { gradeParts, markOf, type Generator } from "../../generator.ts";
 import type { Draft } from "../../problem.ts";
 import { OUTCOMES, type Answer, type LogRecord, type Outcome, type Question } from "./question.ts";
 import { explain, hasDecided } from "./reasons.ts";

@@ -1,5 +1,5 @@
 /** Explains what a participant does after the crash, for the worked solution and for feedback. */
-import { listOf } from "../../generator.ts";
+import { listOf } from "../../../sim/text/plural.ts";
 import type { NodeLog, Outcome, Question } from "./question.ts";
 
 export const hasDecided = ({ log }: NodeLog): boolean =>

@@ -1,11 +1,12 @@
 /** Deliver or hold? The solution is what one member of a causal broadcast group did in the run. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { scenario } from "../../../lessons/causal-broadcast/scenario.ts";
 import type { Member } from "../../../protocols/causal-broadcast/machine.ts";
 import { isSame, type Post, type PostId } from "../../../protocols/causal-broadcast/post.ts";
 import { MILLISECOND } from "../../../sim/time.ts";
 import { formatStamp } from "../../diagram-run.ts";
 import { keepDrawing, type Random } from "../../random.ts";
-import { gradeParts, listOf, markOf, type Generator, type Part } from "../../generator.ts";
+import { gradeParts, markOf, type Generator, type Part } from "../../generator.ts";
 import { play, unobserved, type Played } from "../../play.ts";
 import type { Step } from "../../problem.ts";
 import type { Answer, Arrival, Question } from "./question.ts";

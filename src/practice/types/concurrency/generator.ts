@@ -1,10 +1,11 @@
 /** Before, after, or concurrent? The solution compares the vector clocks that the run recorded. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { scenario } from "../../../lessons/vector-clocks/scenario.ts";
 import { MILLISECOND } from "../../../sim/time.ts";
 import { formatStamp, planDiagram, playDiagram, timestampsIn } from "../../diagram-run.ts";
 import { eventOf, previousOf, type Diagram, type DiagramEvent } from "../../diagram.ts";
 import { keepDrawing, type Random } from "../../random.ts";
-import { gradeParts, listOf, markOf, type Generator } from "../../generator.ts";
+import { gradeParts, markOf, type Generator } from "../../generator.ts";
 import { unobserved, type Played } from "../../play.ts";
 import type { Draft } from "../../problem.ts";
 import { RELATIONS, type Answer, type Pair, type Question, type Relation } from "./question.ts";

@@ -1,9 +1,10 @@
 /** Consistent cuts. The worked solution takes a real snapshot along the cut and counts the money. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { scenario } from "../../../lessons/global-snapshot/scenario.ts";
 import { planDiagram } from "../../diagram-run.ts";
 import { eventOf, eventsAt, messagesOf, type Diagram, type DiagramEvent } from "../../diagram.ts";
 import { keepDrawing, type Random } from "../../random.ts";
-import { gradeParts, listOf, markOf, type Generator, type Part } from "../../generator.ts";
+import { gradeParts, markOf, type Generator, type Part } from "../../generator.ts";
 import type { Draft, Grade } from "../../problem.ts";
 import type { Answer, Cut, Question } from "./question.ts";
 import { crossing, includes, nameOf, takeSnapshot } from "./snapshot.ts";

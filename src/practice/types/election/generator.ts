@@ -1,9 +1,9 @@
 /** Generates and grades questions about Raft's election restriction (Ongaro & Ousterhout 2014, §5.4.1). */
-import { majority } from "#sdk";
+import { listOf, majority } from "#sdk";
 import { logIn, raftOf } from "../../../protocols/raft/selectors.ts";
 import { keepDrawing, type Random } from "../../random.ts";
 import { column, type Director } from "../../director.ts";
-import { gradeParts, listOf, markOf, type Generator } from "../../generator.ts";
+import { gradeParts, markOf, type Generator } from "../../generator.ts";
 import type { Draft } from "../../problem.ts";
 import { selectionParts } from "../../selection.ts";
 import { campaign, playHistory, SERVERS, votersFor } from "./history.ts";

@@ -1,12 +1,12 @@
 /** Generates and grades questions about consistent hashing (Karger et al. 1997). */
-import { fingerprint, ownerAt, virtualNodes } from "#sdk";
+import { listOf, fingerprint, ownerAt, virtualNodes } from "#sdk";
 import { scenario } from "../../../lessons/consistent-hashing/scenario.ts";
 import { keysUpTo } from "../../../protocols/consistent-hashing/placement.ts";
 import { nodesIn, storeOf } from "../../../protocols/consistent-hashing/selectors.ts";
 import { colorOf } from "../../../protocols/consistent-hashing/view.ts";
 import { keepDrawing, type Random } from "../../random.ts";
 import { Director, nodeIds } from "../../director.ts";
-import { gradeParts, listOf, markOf, type Generator } from "../../generator.ts";
+import { gradeParts, markOf, type Generator } from "../../generator.ts";
 import { selectionParts } from "../../selection.ts";
 import { moveId, POSITIONS, type Answer, type Point, type Question } from "./question.ts";
 

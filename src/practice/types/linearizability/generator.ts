@@ -1,4 +1,5 @@
 /** Is this history linearizable? The history comes from a replicated store, and the checker classifies it. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { historyOf } from "../../../checker/formats/client-operations.ts";
 import { check } from "../../../checker/offline/check.ts";
 import { operationsIn } from "../../../checker/run-operations.ts";
@@ -6,7 +7,7 @@ import type { Verdict } from "../../../checker/verdict.ts";
 import { scenario } from "../../../lessons/consistency-models/scenario.ts";
 import { MILLISECOND } from "../../../sim/time.ts";
 import { keepDrawing } from "../../random.ts";
-import { gradeParts, listOf, markOf, type Generator, type Part } from "../../generator.ts";
+import { gradeParts, markOf, type Generator, type Part } from "../../generator.ts";
 import { play, unobserved } from "../../play.ts";
 import type { Step } from "../../problem.ts";
 import {

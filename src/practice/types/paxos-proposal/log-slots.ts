@@ -1,11 +1,11 @@
 /** Two Multi-Paxos leaders crash with slots still open, and a third one takes over. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { scenario } from "../../../lessons/multi-paxos/scenario.ts";
 import { entryAt, lastSlot, type Command } from "../../../protocols/multi-paxos/log.ts";
 import type { ReceivedMessage } from "../../../protocols/multi-paxos/messages.ts";
 import { servers } from "../../../protocols/multi-paxos/state.ts";
 import type { Random } from "../../random.ts";
 import { column, Director, nodeIds } from "../../director.ts";
-import { listOf } from "../../generator.ts";
 import type { Draft } from "../../problem.ts";
 import { ANY, NO_OP, type Answer, type Question } from "./question.ts";
 import { explain, reportedValues } from "./reasons.ts";

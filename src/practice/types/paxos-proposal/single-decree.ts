@@ -1,10 +1,10 @@
 /** Three proposers each crash partway through phase 2, and then a fourth hears from three different majorities. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { scenario } from "../../../lessons/paxos/scenario.ts";
 import { binding } from "../../../protocols/paxos/proposer-state.ts";
 import { acceptors, proposers } from "../../../protocols/paxos/selectors.ts";
 import type { Random } from "../../random.ts";
 import { column, Director, nodeIds } from "../../director.ts";
-import { listOf } from "../../generator.ts";
 import type { Draft } from "../../problem.ts";
 import { ANY, type Answer, type Question } from "./question.ts";
 import { explain, reportedValues } from "./reasons.ts";

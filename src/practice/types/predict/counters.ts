@@ -1,8 +1,8 @@
 /** Asks for the merge of two G-Counters or PN-Counters (Shapiro et al. 2011, specifications 6 and 7). */
-import { pnCounterValue, type GCounter, type PNCounter } from "#sdk";
+import { listOf, pnCounterValue, type GCounter, type PNCounter } from "#sdk";
 import type { Random } from "../../random.ts";
 import { nodeIds } from "../../director.ts";
-import { gradeParts, listOf, markOf } from "../../generator.ts";
+import { gradeParts, markOf } from "../../generator.ts";
 import type { Draft, Grade } from "../../problem.ts";
 import { VALUE, type Answer, type CounterQuestion } from "./question.ts";
 import {

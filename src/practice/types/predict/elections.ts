@@ -1,11 +1,11 @@
 /** Asks for the winner and the message counts of a ring election (Chang and Roberts 1979) or a bully election. */
-import { MILLISECOND, plural } from "#sdk";
+import { listOf, MILLISECOND, plural } from "#sdk";
 import { scenario } from "../../../lessons/leader-election/scenario.ts";
 import type { Election } from "../../../protocols/leader-election/messages.ts";
 import { rankOf } from "../../../protocols/leader-election/state.ts";
 import type { Random } from "../../random.ts";
 import { Director, nodeIds } from "../../director.ts";
-import { gradeParts, listOf, markOf } from "../../generator.ts";
+import { gradeParts, markOf } from "../../generator.ts";
 import type { Draft, Grade } from "../../problem.ts";
 import type { Answer, ElectionQuestion } from "./question.ts";
 

@@ -1,7 +1,8 @@
 /** Asks for the merge of two observed-remove sets (Shapiro et al. 2011, specification 15). */
+import { listOf } from "../../../sim/text/plural.ts";
 import type { ORSet } from "#sdk";
 import type { Random } from "../../random.ts";
-import { gradeParts, listOf } from "../../generator.ts";
+import { gradeParts } from "../../generator.ts";
 import type { Draft, Grade } from "../../problem.ts";
 import { selectionParts } from "../../selection.ts";
 import { tagId, tagsOf, type Answer, type SetQuestion, type Tags } from "./question.ts";

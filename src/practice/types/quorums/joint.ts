@@ -1,10 +1,9 @@
 /** Asks which sets of votes elect a leader during joint consensus (Ongaro & Ousterhout 2014, §6). */
-import { jointVote, majority } from "#sdk";
+import { listOf, jointVote, majority } from "#sdk";
 import { scenario } from "../../../lessons/raft-membership/scenario.ts";
 import { raftOf } from "../../../protocols/raft/selectors.ts";
 import type { Random } from "../../random.ts";
 import { circle, Director, nodeIds } from "../../director.ts";
-import { listOf } from "../../generator.ts";
 import type { Draft } from "../../problem.ts";
 import { votesId, type Answer, type JointQuestion } from "./question.ts";
 

@@ -1,8 +1,8 @@
 /** Asks which pairs of R and W overlap and also meet a fault target (Gifford 1979). */
-import { plural } from "#sdk";
+import { listOf, plural } from "#sdk";
 import type { Random } from "../../random.ts";
 import { circle, nodeIds } from "../../director.ts";
-import { gradeParts, listOf } from "../../generator.ts";
+import { gradeParts } from "../../generator.ts";
 import type { Draft, Grade, Worked } from "../../problem.ts";
 import { selectionParts } from "../../selection.ts";
 import { pairId, sizesOf, type Answer, type PairsQuestion } from "./question.ts";

@@ -1,4 +1,5 @@
 /** Is this schedule serializable? The schedule comes from a database that releases each lock right away. */
+import { listOf } from "../../../sim/text/plural.ts";
 import { readNotation } from "../../../checker/formats/notation/index.ts";
 import { conflictSerializable } from "../../../checker/offline/schedules/conflicts.ts";
 import { scenario } from "../../../lessons/two-phase-locking/scenario.ts";
@@ -6,7 +7,7 @@ import { isWrite, type Txn } from "../../../protocols/two-phase-locking/messages
 import { PROGRAMS as STATEMENTS } from "../../../protocols/two-phase-locking/programs.ts";
 import { MILLISECOND } from "../../../sim/time.ts";
 import { keepDrawing } from "../../random.ts";
-import { gradeParts, listOf, markOf, type Generator, type Part } from "../../generator.ts";
+import { gradeParts, markOf, type Generator, type Part } from "../../generator.ts";
 import { play, unobserved } from "../../play.ts";
 import {
   possibleEdges,

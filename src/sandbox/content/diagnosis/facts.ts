@@ -1,4 +1,5 @@
 /** Questions about a design and its figures that several diagnoses ask. */
+import { listOf } from "../../../sim/text/plural.ts";
 import {
   componentNamed,
   componentOfNode,
@@ -20,10 +21,9 @@ export interface Failure {
 }
 
 /** Joins a few names with “and” or “or,” and counts any beyond the first three. */
-export function listOf(names: readonly string[], word: "and" | "or" = "and"): string {
+export function shortList(names: readonly string[], word: "and" | "or" = "and"): string {
   const shown = names.length > 4 ? [...names.slice(0, 3), `${names.length - 3} others`] : names;
-  if (shown.length < 3) return shown.join(` ${word} `);
-  return `${shown.slice(0, -1).join(", ")}, ${word} ${shown.at(-1)}`;
+  return listOf(shown, word);
 }
 
 export function ofKind(design: Design, kind: Kind): Component[] {

@@ -5,7 +5,7 @@ import { phraseFor, phraseForNode } from "../../design/names.ts";
 import { isService, isStore, KINDS } from "../../design/kinds.ts";
 import {
   awaitedFrom,
-  listOf,
+  shortList,
   notableFailures,
   setOnWires,
   settingsOfWire,
@@ -63,7 +63,7 @@ function stoppedNodes(situation: Situation, component: Component): Finding[] {
       (paused.length > 0 && awaitedFrom(design, failure.component).has(component.name)),
   );
   const isAll = running.length === 0;
-  const names = listOf(stopped.map((id) => phraseForNode(design, id)));
+  const names = shortList(stopped.map((id) => phraseForNode(design, id)));
   const who = `${isAll ? phraseFor(component) : names} ${isAll || stopped.length === 1 ? "is" : "are"}`;
   const title =
     paused.length === 0
@@ -329,9 +329,9 @@ function splitStore(situation: Situation, store: Component): Leveled {
   const leaders = leadersOf(situation, store);
   return leaders.length > 1
     ? {
-        five: `${listOf(leaders)} each think they’re the boss of ${name}.`,
-        student: `${listOf(leaders)} each act as ${name}’s primary, which is called split brain. Any write that the old primary confirms now is lost.`,
-        expert: `Split brain: ${listOf(leaders)} each act as ${name}’s primary. The old one is fenced only when it learns about the new epoch, and its divergent writes are then discarded.`,
+        five: `${shortList(leaders)} each think they’re the boss of ${name}.`,
+        student: `${shortList(leaders)} each act as ${name}’s primary, which is called split brain. Any write that the old primary confirms now is lost.`,
+        expert: `Split brain: ${shortList(leaders)} each act as ${name}’s primary. The old one is fenced only when it learns about the new epoch, and its divergent writes are then discarded.`,
       }
     : {
         five: `Some of ${name}’s helpers can’t copy the boss’s notebook.`,
@@ -341,7 +341,7 @@ function splitStore(situation: Situation, store: Component): Leveled {
 
 function slowNodes({ design, faults: { slow } }: Situation): Finding[] {
   if (slow.length === 0) return [];
-  const who = `${listOf(slow.map((id) => phraseForNode(design, id)))} ${slow.length === 1 ? "is" : "are"} slow`;
+  const who = `${shortList(slow.map((id) => phraseForNode(design, id)))} ${slow.length === 1 ? "is" : "are"} slow`;
   return [
     {
       topic: "slow",

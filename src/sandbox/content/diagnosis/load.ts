@@ -14,7 +14,7 @@ import type { ComponentFigures } from "../../measure/status.ts";
 import {
   awaitedFrom,
   isCongestion,
-  listOf,
+  shortList,
   notableFailures,
   ofKind,
   setOnWires,
@@ -113,7 +113,7 @@ function overload(situation: Situation, root: Component, waiters: readonly Compo
         expert: `${name}’s busiest node is close to saturation, where queueing delay grows with utilization ρ like 1/(1 − ρ).${capacity}`,
       },
     };
-  const others = listOf(waiters.map(phraseFor));
+  const others = shortList(waiters.map(phraseFor));
   const [is, its] = waiters.length === 1 ? ["looks", "its"] : ["look", "their"];
   const also = (text: string) => (waiters.length > 0 ? ` ${text}` : "");
   return {

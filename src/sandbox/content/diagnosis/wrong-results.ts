@@ -7,7 +7,7 @@ import { componentNamed, settingsOf, type Component, type Design } from "../../d
 import { phraseFor } from "../../design/names.ts";
 import { isBroker, isService, isStore } from "../../design/kinds.ts";
 import type { Anomaly } from "../../measure/anomalies.ts";
-import { listOf, ofKind, setOnWires, wiresLeadingTo } from "./facts.ts";
+import { shortList, ofKind, setOnWires, wiresLeadingTo } from "./facts.ts";
 import { edit, polished, type Explanation, type Finding, type Situation } from "./finding.ts";
 
 type Evidence = Pick<Situation, "design" | "status">;
@@ -80,7 +80,7 @@ function lostWrites({ design, status }: Evidence): Explanation {
     const hasty = consumersOf(design, [broker]).filter(
       (one) => one.kind === "worker" && settingsOf(one, "worker").ack === "before",
     );
-    const names = listOf(hasty.map(phraseFor));
+    const names = shortList(hasty.map(phraseFor));
     return {
       title: { five: "Some jobs never got done", student: "Confirmed messages were lost" },
       text: {
@@ -172,7 +172,7 @@ function staleReads({ design, status }: Evidence): Explanation {
     suggestion:
       edit(
         "Always ask the boss.",
-        `Send the reads of ${listOf(lagging.map(phraseFor))} to the leader.`,
+        `Send the reads of ${shortList(lagging.map(phraseFor))} to the leader.`,
         lagging.map(
           ({ name, kind }) => `set ${name}.reads ${kind === "sql" ? "primary" : "leader"}`,
         ),
@@ -222,7 +222,7 @@ function oversold({ design, status }: Evidence): Explanation {
       lesson: "isolation",
       suggestion: edit(
         "Look and take in one move.",
-        `Make ${listOf(racy.map(phraseFor))} sell with an atomic update.`,
+        `Make ${shortList(racy.map(phraseFor))} sell with an atomic update.`,
         racy.map(({ name }) => `set ${name}.take atomic`),
       ),
     };
