@@ -279,6 +279,20 @@ test("a child reads a rule’s name and a failed request in the story’s words"
   expect(text.match(/“.*?”/g)).toEqual(["“canceling”"]);
 });
 
+test.each(["heal", "crash n1", SPLIT, `crash n3; ${SPLIT}`, "hold all; client c1 read x"])(
+  "a child's headline and facts have no jargon after “%s”",
+  async (script) => {
+    await lab.act(script);
+    for (let i = 0; i < 12; i++) {
+      await lab.play(0.5 * SECOND);
+      const { headline, facts } = lab.situation("five");
+      expect([headline, ...facts].join(" ")).not.toMatch(
+        /\b(?:fault|request|served|failed|succeed)/,
+      );
+    }
+  },
+);
+
 test("cutting off an attacker isn't an outage", async () => {
   lab = await LabSession.open(gateway);
   await lab.act("cut eve-g1; client eve request films");

@@ -52,6 +52,11 @@ const ROUTINE_ACTIONS: ReadonlySet<string> = new Set(["client", "fire", "deliver
  */
 const QUIET_AFTER = 2_000_000;
 
+const NO_FAULTS = { eli5: "Nothing is broken right now", expert: "No faults right now" };
+const REQUEST = {
+  eli5: { one: "try", many: "tries" },
+  expert: { one: "request", many: "requests" },
+};
 const INCORRECT = {
   eli5: "It answers, but it’s mixed up",
   expert: "Answering, but not always correctly",
@@ -63,6 +68,10 @@ const IMPERFECT = {
 const USELESS = { eli5: "The answers are no good", expert: "Answering, but not correctly" };
 const DEGRADED = { eli5: "It works, but not as well", expert: "Working, but degraded" };
 const ONLY_READS = { eli5: "Questions still get answers", expert: "Reads still work" };
+const NO_SUCCESS = {
+  eli5: "We haven’t seen a new try work yet.",
+  expert: "No request sent in that time has succeeded yet.",
+};
 const NO_WRITES = {
   eli5: "We haven’t seen a new change work yet.",
   expert: "No write sent in that time has succeeded yet.",
@@ -82,9 +91,9 @@ export function describeSituation(
   const measured =
     violation ??
     effectOnRequests(run, guide, scope, faults, wording) ??
-    effectOnMessages(run, guide, scope);
+    effectOnMessages(run, guide, scope, wording);
   const effect = measured.outcome === "failing" ? measured : withAlarm(measured, run, guide, level);
-  const headline = effect.headline ?? faults[0]?.summary ?? "No faults right now";
+  const headline = effect.headline ?? faults[0]?.summary ?? NO_FAULTS[wording];
   const conditions = faults.flatMap(
     ({ summary, detail }) => detail ?? (summary === headline ? [] : `${summary}.`),
   );
@@ -191,10 +200,11 @@ function effectOnRequests(
   const total = succeeded.length + failed.length + stuck.length;
   if (total === 0 || !guide.requests) return null;
   const verb = wording === "eli5" ? "worked" : "succeeded";
+  const { one, many } = REQUEST[wording];
   const tally =
     total > 1
-      ? `${succeeded.length} of ${total} requests`
-      : `${succeeded.length === 1 ? "one" : "no"} request has`;
+      ? `${succeeded.length} of ${total} ${many}`
+      : `${succeeded.length === 1 ? "one" : "no"} ${one} has`;
   const earlier = requests.succeeded.length - succeeded.length;
   const aside =
     earlier > 0
@@ -247,12 +257,12 @@ function effectOnRequests(
   if (unserved.length === 0) {
     const headline =
       failed.length === 0
-        ? "Some requests are stuck"
-        : `${succeeded.length > 0 ? "Some" : "Recent"} requests failed`;
+        ? `Some ${many} are stuck`
+        : `${succeeded.length > 0 ? "Some" : "Recent"} ${many} ${wording === "eli5" ? "didn’t work" : "failed"}`;
     return { outcome: "degraded", headline, facts };
   }
   const state = failed.some(({ node }) => unserved.includes(node!))
-    ? `${unserved.length === 1 ? "isn’t" : "aren’t"} being served`
+    ? `${unserved.length === 1 ? "isn’t" : "aren’t"} ${wording === "eli5" ? "getting any help" : "being served"}`
     : `${unserved.length === 1 ? "is" : "are"} stuck waiting`;
   return {
     outcome: "failing",
@@ -315,9 +325,14 @@ function flawIn(
 /**
  * Reports how many messages arrived or were lost. It's used when a lab has no clients or no request has finished yet.
  */
-function effectOnMessages(run: RunSnapshot, guide: LabGuide, scope: Scope): Effect {
+function effectOnMessages(
+  run: RunSnapshot,
+  guide: LabGuide,
+  scope: Scope,
+  wording: Wording,
+): Effect {
   const { delivered, lost, stalled } = messagesIn(run, scope);
-  const noRequest = guide.requests ? ["No request sent in that time has succeeded yet."] : [];
+  const noRequest = guide.requests ? [NO_SUCCESS[wording]] : [];
   if (lost + stalled > 0) {
     const problems = [
       ...(lost > 0 ? [plural(lost, "{n} message was lost", "{n} messages were lost")] : []),

@@ -15,7 +15,7 @@ export function Guarantees() {
   const sorted = guarantees.toSorted((a, b) => isViolated(b.id) - isViolated(a.id));
   return (
     <section aria-label="Guarantees" className={styles.guarantees}>
-      <h2>Guarantees</h2>
+      <h2>{level === "five" ? "Promises" : "Guarantees"}</h2>
       <ul>
         {sorted.map(({ id, title, eli5, source }) => {
           const check = verdicts.find((candidate) => candidate.id === id);
@@ -30,8 +30,9 @@ export function Guarantees() {
                   {level === "five" ? eli5 : title}
                 </strong>{" "}
                 <span>
-                  {verdictLabel(verdict, guaranteed)}
+                  {verdictLabel(verdict, guaranteed, level)}
                   {verdict === "not-checked" &&
+                    level !== "five" &&
                     result?.reason !== undefined &&
                     `, because ${result.reason}`}
                   {level === "expert" && ` · ${source}`}

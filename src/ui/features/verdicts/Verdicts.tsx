@@ -65,7 +65,7 @@ function Verdict({ invariant, verdict }: VerdictProps) {
       <h2>
         <Icon aria-hidden="true" />
         {invariant.title}
-        <span className={styles.word}>{verdictLabel(shown, guaranteed)}</span>
+        <span className={styles.word}>{verdictLabel(shown, guaranteed, level)}</span>
       </h2>
       <p>
         {invariant.eli5} {level === "expert" && <small>{invariant.source}</small>}

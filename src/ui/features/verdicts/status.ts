@@ -1,5 +1,6 @@
 import { Check, CircleHelp, Minus, X } from "lucide-react";
 import type { VerdictFrame } from "../../../worker/messages/frame.ts";
+import type { Level } from "../../../worker/messages/level.ts";
 
 export const VERDICT_ICONS = {
   holds: Check,
@@ -22,7 +23,18 @@ export function shownVerdict(check: VerdictFrame | null | undefined): keyof type
  * Returns the label that says whether an invariant has held.
  * @param guaranteed Whether the system guarantees the invariant under the current settings.
  */
-export function verdictLabel(verdict: keyof typeof VERDICT_ICONS, guaranteed: boolean): string {
+export function verdictLabel(
+  verdict: keyof typeof VERDICT_ICONS,
+  guaranteed: boolean,
+  level: Level,
+): string {
+  if (level === "five")
+    return {
+      holds: guaranteed ? "True so far" : "True so far, but no promises",
+      violated: guaranteed ? "This promise was broken" : "Not this time, but nobody promised",
+      "not-checked": "We can’t check this right now",
+      unknown: "We can’t tell",
+    }[verdict];
   return {
     holds: guaranteed ? "Holds so far" : "Holds, but not guaranteed",
     violated: guaranteed ? "Violated" : "Violated, but not guaranteed",
