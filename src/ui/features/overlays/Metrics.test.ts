@@ -6,7 +6,7 @@ test.each([
   [2 / 3, "0.67"],
   [-40, "−40"],
   [-0.001, "0"],
-  [1_500, "1500"],
+  [1_500, "1,500"],
   [10_000, "10,000"],
 ])("%d is shown as %s", (value, text) => {
   expect(shortNumber(value)).toBe(text);

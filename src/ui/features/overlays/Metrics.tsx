@@ -35,7 +35,6 @@ export function MetricList({ metricValues: all }: { readonly metricValues: Run["
 
 const SHORT = new Intl.NumberFormat("en-US", {
   maximumFractionDigits: 2,
-  useGrouping: "min2",
   signDisplay: "negative",
 });
 
