@@ -14,7 +14,7 @@ import { ClientForm } from "../inspect/ClientForm.tsx";
 import { clickWord } from "./click-word.ts";
 import styles from "./Exercise.module.css";
 import { instructionsOf, liesInPicture } from "./exercise-instructions.ts";
-import { useLinkClicks } from "./figures/use-link-clicks.ts";
+import { useLinkClicks } from "../../illustrations/kit/use-link-clicks.ts";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 
 const Dials = lazy(() => import("./Dials.tsx").then((file) => ({ default: file.Dials })));

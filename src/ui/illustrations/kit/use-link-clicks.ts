@@ -1,16 +1,9 @@
 /** Lets the learner click a picture's link anywhere along its line, not just on its icon. */
 import { useEffect } from "react";
+import { distanceToSegment } from "../../canvas/geometry.ts";
 
 /** How far from a line a click still counts, in CSS pixels. */
 const REACH = 8;
-
-/** Returns the distance from a point to the segment between `a` and `b`. */
-function distanceToSegment(point: DOMPoint, a: DOMPoint, b: DOMPoint): number {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const projected = ((point.x - a.x) * dx + (point.y - a.y) * dy) / (dx * dx + dy * dy || 1);
-  const t = Math.min(1, Math.max(0, projected));
-  return Math.hypot(a.x + t * dx - point.x, a.y + t * dy - point.y);
-}
 
 /** Returns the distance from a point of the window to a link's line, which `Link` lists in `data-line`. */
 function distanceToLink(point: DOMPoint, link: SVGGElement): number {
