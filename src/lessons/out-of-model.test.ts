@@ -28,7 +28,7 @@ test("a violation that the settings allow isn't blamed on a wiped disk", () => {
     until 6s`,
   );
   expect(stale).toMatchObject({ verdict: "violated", guaranteed: false });
-  expect(stale.eli5).not.toContain("disk");
+  expect(stale.expert).not.toContain("disk");
 });
 
 test("an out-of-model violation doesn't hide a later real one", () => {
@@ -71,6 +71,6 @@ test("if two wrong clocks cause a violation, the explanation names only those tw
     until 5s`,
   );
   expect(missed.verdict).toBe("unknown");
-  expect(missed.eli5).toMatch(/n2’s clock .* n3’s clock/);
-  expect(missed.eli5).not.toContain("n5");
+  expect(missed.expert).toMatch(/n2’s clock .* n3’s clock/);
+  expect(missed.expert).not.toContain("n5");
 });

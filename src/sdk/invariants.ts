@@ -33,15 +33,14 @@ export class Violation {
 }
 
 /**
- * Downgrades a violation to the verdict `unknown` and appends `reason` to its explanations. Use it when the run broke
- * the protocol's assumptions.
+ * Downgrades a violation to the verdict `unknown` and appends `reason` to its technical explanation. Use it when the
+ * run broke the protocol's assumptions.
  */
 export function outOfModel(result: CheckResult, reason: string): CheckResult {
   return {
     ...result,
     verdict: "unknown",
     guaranteed: false,
-    eli5: `${result.eli5} ${reason}`,
     expert: `${result.expert} ${reason}`,
   };
 }
@@ -57,7 +56,7 @@ export function notGuaranteed(evidence: ViolationEvidence, fault: string): Check
   return {
     ...violated(evidence).result,
     guaranteed: false,
-    eli5: `${evidence.eli5} ${reason}`,
+    eli5: evidence.eli5,
     expert: `${evidence.expert} ${reason}`,
   };
 }

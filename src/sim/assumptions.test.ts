@@ -35,7 +35,7 @@ const allIsWell: Monitor<MonitorState> = {
       (world.time - talked > SECOND / 2 && "n1 is silent.");
     return { broken: broken ?? (lately || null), count, talked };
   },
-  check: ({ broken }) => (broken ? { verdict: "violated", eli5: broken } : HOLDS),
+  check: ({ broken }) => (broken ? { verdict: "violated", eli5: broken, expert: broken } : HOLDS),
 };
 
 function resultAt(second: number, steps: readonly string[], ...assumptions: Assumption[]) {
@@ -56,15 +56,16 @@ describe("an invariant with an assumption", () => {
     expect(resultAt(2, ["at 1s crash n1"], disksSurvive)).toEqual({
       verdict: "violated",
       eli5: "n1 is down.",
+      expert: "n1 is down.",
       guaranteed: true,
     });
   });
 
   test("is inconclusive, with a reason, if only the violated assumption caused the failure", () => {
     const wiped = ["at 1s crash n2", "at 1.2s restart n2 wiped"];
-    const { verdict, eli5 } = resultAt(3, wiped, disksSurvive);
+    const { verdict, expert } = resultAt(3, wiped, disksSurvive);
     expect(verdict).toBe("unknown");
-    expect(eli5).toBe(
+    expect(expert).toBe(
       "n2’s counter was reset. But n2’s disk was wiped at 1.20 s, and this holds only while disks survive. Nothing was guaranteed.",
     );
   });
@@ -72,13 +73,13 @@ describe("an invariant with an assumption", () => {
   test("is still violated if the violated assumption is unrelated", () => {
     const other = ["at 1s crash n3", "at 1.2s restart n3 wiped"];
     expect(resultAt(3, [...other, "at 2s crash n1"], disksSurvive).verdict).toBe("violated");
-    const { verdict, eli5 } = resultAt(
+    const { verdict, expert } = resultAt(
       3,
       [...other, "at 2s crash n2", "at 2.2s restart n2 wiped"],
       disksSurvive,
     );
     expect(verdict).toBe("unknown");
-    expect(eli5).toContain("n2’s disk was wiped at 2.20 s");
+    expect(expert).toContain("n2’s disk was wiped at 2.20 s");
   });
 
   test("is still violated if the wiped disk belongs to a client", () => {
@@ -105,7 +106,7 @@ describe("an invariant with an assumption", () => {
     const held = ["at 1s hold timers", "at 1.8s crash n3"];
     expect(resultAt(3, held, timersFire(2 * SECOND))).toMatchObject({
       verdict: "unknown",
-      eli5: expect.stringMatching(/^n1 is silent\. But timers were put on hold at 1\.00 s/),
+      expert: expect.stringMatching(/^n1 is silent\. But timers were put on hold at 1\.00 s/),
     });
     const briefly = ["at 1s hold timers", "at 1.1s release timers"];
     expect(resultAt(6, [...briefly, "at 5s crash n1"], timersFire(2 * SECOND)).verdict).toBe(

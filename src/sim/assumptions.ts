@@ -311,7 +311,6 @@ function explainOutOfModel(
     ...result,
     verdict: "unknown",
     guaranteed: false,
-    eli5: [result.eli5, description].filter(Boolean).join(" "),
     expert: [result.expert, description].filter(Boolean).join(" "),
   };
 }

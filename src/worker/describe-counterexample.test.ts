@@ -52,8 +52,8 @@ describe("describeCounterexample", () => {
         expect(sentence).not.toMatch(/undefined|null|NaN/);
       }
     const proof = story.steps.filter((step) => step.type === "proof").map((step) => step.eli5);
-    expect(proof.join(" ")).toContain("c2 asked for x and got b");
-    expect(proof.join(" ")).toContain("c2 asked for x and got a");
+    expect(proof.join(" ")).toContain("c2 asked and got b");
+    expect(proof.join(" ")).toContain("c2 asked and got a");
   });
 
   test("omits events that didn't lead to the violation", () => {

@@ -30,6 +30,7 @@ export function describeIntervention(
   scenario: LessonScenario,
   nameOf: (message: MessageId) => string,
 ): Description {
+  const forChild = (label: string): string => scenario.childNames?.[label] ?? label;
   switch (what.type) {
     case "crash":
       return atLevels(
@@ -165,7 +166,7 @@ export function describeIntervention(
       const timer = what.timer === null ? "next timer" : timerName(what.timer);
       const sends = what.to === undefined ? "" : `, and it sends to ${what.to}`;
       return atLevels(
-        `${what.node}’s timer goes off now${sends}.`,
+        `${what.node} doesn’t wait any longer.`,
         `${what.node}’s ${timer} fires now${sends}.`,
       );
     }
@@ -174,19 +175,25 @@ export function describeIntervention(
       const value = parameter?.values.find((candidate) => candidate.value === what.value);
       const name = parameter ? parameter.label : what.parameter;
       const chosen = value ? value.label : what.value;
-      return inBothWordings(`The setting “${name}” is now ${chosen}.`);
+      return atLevels(
+        `“${forChild(name)}” is now ${forChild(chosen)}.`,
+        `The setting “${name}” is now ${chosen}.`,
+      );
     }
     case "rule": {
       const rule = scenario.rules.find((candidate) => candidate.id === what.rule);
       const label = rule ? rule.label : what.rule;
-      return inBothWordings(
-        what.on ? `The rule “${label}” is turned on.` : `The rule “${label}” is turned off.`,
+      const state = what.on ? "on" : "off";
+      return atLevels(
+        `The rule “${forChild(label)}” is turned ${state}.`,
+        `The rule “${label}” is turned ${state}.`,
       );
     }
     case "client": {
       const { kind = "" } = scenario.nodes.find(({ id }) => id === what.client) ?? {};
       const request = scenario.renderers[kind]?.request?.(what.operation);
-      return inBothWordings(
+      return atLevels(
+        `It’s ${what.client}’s turn to ask.`,
         `${what.client} is told to send ${describeRequest(request ?? describeOperation(what.operation))}`,
       );
     }

@@ -281,13 +281,12 @@ export class Rows {
         const { monitor, result, guaranteed } = event.data;
         const definition = this.scenario.monitors.find((candidate) => candidate.id === monitor);
         const title = definition ? definition.title : monitor;
-        const lead = leadOf(title, result.verdict, guaranteed);
         return {
           label: `${title}: ${VERDICTS[result.verdict]}`,
           verdict: result.verdict,
           name: monitor,
-          eli5: join(lead, result.eli5),
-          expert: join(lead, result.expert),
+          eli5: join(childLeadOf(result.verdict, guaranteed), result.eli5 ?? definition?.eli5),
+          expert: join(leadOf(title, result.verdict, guaranteed), result.expert),
           weight: "turn",
         };
       }
@@ -381,6 +380,10 @@ export class Rows {
     const request = `${event.node}’s request${operationText === "request" ? "" : ` ${onNodes || `“${operationText}”`}`}`;
     const after = formatSpan(event.time - began);
     const reason = describeReason(data ?? {});
+    // A child hears a reason only if it's an everyday one, such as “not enough money.”
+    const childReason = this.scenario.lab?.validRejections?.includes(String(data?.["reason"]))
+      ? reason
+      : "";
     const answered = data?.["answered"];
     const node = event.node!;
     // A failed write changes nothing, but a saga, an order, or an OpenTelemetry span can fail after some of its steps.
@@ -411,7 +414,7 @@ export class Rows {
           operation.f === "read"
             ? {
                 label: `${operationText} = ${shown}`,
-                eli5: `${node} asked${key === undefined ? "" : ` for ${key}`} and got ${shown}.`,
+                eli5: `${node} asked${key === undefined || key.length === 1 ? "" : ` for ${key}`} and got ${shown}.`,
                 expert: `${node} read ${key === undefined ? "" : `${key} = `}${shown} in ${after}.`,
               }
             : {
@@ -425,14 +428,14 @@ export class Rows {
         if (answered === false)
           return {
             label: `${operationText} unanswered`,
-            eli5: `${asked()} but didn’t get an answer${reason}.`,
+            eli5: `${asked()} but didn’t get an answer.`,
             expert: `${request} timed out after ${after}${reason}.${noEffect}`,
             weight: "event",
           };
         // Call it “refused” only if the client reports that it got a response.
         return {
           label: `${operationText} ${answered === true ? "refused" : "failed"}`,
-          eli5: `${asked(",")} but it didn’t work${reason}.`,
+          eli5: `${asked(",")} but it didn’t work${childReason}.`,
           expert: `${request} failed after ${after}${reason}.${noEffect}`,
           weight: "event",
         };
@@ -440,7 +443,7 @@ export class Rows {
         return {
           label:
             answered === true ? `${operationText} outcome unknown` : `${operationText} unanswered`,
-          eli5: `${asked()} but never found out if it worked${reason}.`,
+          eli5: `${asked()} but never found out if it worked.`,
           expert: `${request} got no definite response after ${after}${reason}.${["read", "search"].includes(operation.f) ? "" : " It may have taken effect, and if not, it still could."}`,
           weight: "event",
         };
@@ -487,6 +490,13 @@ function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: bool
   if (verdict === "unknown" && guaranteed) return `Inconclusive: ${title}.`;
   if (verdict === "not-checked") return `No longer checked: ${title}.`;
   return guaranteed ? `Guarantee violated: ${title}.` : `Violated, but not guaranteed: ${title}.`;
+}
+
+/** Returns the start of a child's sentence about a verdict. It leaves out the title, which is a technical term. */
+function childLeadOf(verdict: CheckResult["verdict"], guaranteed: boolean): string {
+  if (verdict === "holds") return "All better:";
+  if (verdict === "not-checked" || (verdict === "unknown" && guaranteed)) return "We can’t tell:";
+  return guaranteed ? "A promise was broken:" : "Uh-oh:";
 }
 
 /** Formats a failure reason in parentheses. A plain timeout gets none, because its sentence already says so. */

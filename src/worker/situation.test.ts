@@ -279,19 +279,24 @@ test("a child reads a rule’s name and a failed request in the story’s words"
   expect(text.match(/“.*?”/g)).toEqual(["“canceling”"]);
 });
 
-test.each(["heal", "crash n1", SPLIT, `crash n3; ${SPLIT}`, "hold all; client c1 read x"])(
-  "a child's headline and facts have no jargon after “%s”",
-  async (script) => {
-    await lab.act(script);
-    for (let i = 0; i < 12; i++) {
-      await lab.play(0.5 * SECOND);
-      const { headline, facts } = lab.situation("five");
-      expect([headline, ...facts].join(" ")).not.toMatch(
-        /\b(?:fault|request|served|failed|succeed)/,
-      );
-    }
-  },
-);
+const JARGON = /fault|request|served|failed|succeed|guarantee|violated|linearizab| = /i;
+
+test.each([
+  "heal",
+  "crash n1",
+  SPLIT,
+  `set mode AP; ${SPLIT}`,
+  `crash n3; ${SPLIT}`,
+  "hold all; client c1 read x",
+])("a child's headline, facts, and captions have no jargon after “%s”", async (script) => {
+  await lab.act(script);
+  for (let i = 0; i < 12; i++) {
+    await lab.play(0.5 * SECOND);
+    const { headline, facts } = lab.situation("five");
+    expect([headline, ...facts].join(" ")).not.toMatch(JARGON);
+  }
+  for (const { eli5 } of lab.run.rows.notable) expect(eli5).not.toMatch(JARGON);
+});
 
 test("cutting off an attacker isn't an outage", async () => {
   lab = await LabSession.open(gateway);

@@ -203,9 +203,7 @@ describe("the monitor", () => {
       nodes: ["c2", "c1"],
       events: [101, 102, 103, 104, 107, 108],
     });
-    expect(timeless(seen.result.eli5)).toBe(
-      "c2 read x = 1 at …, although c1 had been told at … that 2 was written.",
-    );
+    expect(seen.result.eli5).toBe("c2 got 1, even though 2 was already saved.");
     expect(timeless(seen.result.expert)).toBe(
       "c2 read x = 1 at … although c1's write of 2 had been acknowledged at …. No order of these 3 operations explains it.",
     );

@@ -288,14 +288,15 @@ function describeConflict(
   if (op.f === "write") {
     const value = formatValue(op.value);
     return {
-      eli5: `${op.client} was told that ${value} was never written to ${op.key}, but somebody read it.`,
+      eli5: `${op.client} was told that ${value} wasn’t saved, but someone saw it anyway.`,
       expert: `${op.client}'s write ${op.key} = ${value} was reported to have failed at ${at(op.ended)}, but its value had been read.`,
     };
   }
   const read = `${op.client} read ${op.key} = ${describeAnswer(op)} at ${at(op.ended)}`;
+  const got = `${op.client} got ${describeAnswer(op)}`;
   if (siblingsIn(op) !== null)
     return {
-      eli5: `${read}: several answers at once, but a single copy has only one.`,
+      eli5: `${got}, but there should be only one answer.`,
       expert: `${read}: siblings. A register has one value, so no order of operations explains a read of several.`,
     };
   const proof = plural(
@@ -310,22 +311,22 @@ function describeConflict(
     .reduce<Return | null>((last, item) => (last && last.event > item.event ? last : item), null);
   if (before === null)
     return {
-      eli5: `${read}, which doesn't fit any order of the other clients' results.`,
+      eli5: `${got}, which doesn’t match what the others heard.`,
       expert: `${read}, which doesn't fit any order of the other clients' results. ${proof}`,
     };
   const value = describeAnswer(before);
   if (before.f === "write")
     return {
-      eli5: `${read}, although ${before.client} had been told at ${at(before.ended)} that ${value} was written.`,
+      eli5: `${got}, even though ${value} was already saved.`,
       expert: `${read} although ${before.client}'s write of ${value} had been acknowledged at ${at(before.ended)}. ${proof}`,
     };
   if (!isOlder)
     return {
-      eli5: `${read}, although ${before.client} had already read ${value} at ${at(before.ended)}.`,
+      eli5: `${got}, even though the answer was already ${value}.`,
       expert: `${read} although ${before.client} had read ${value} by ${at(before.ended)}. ${proof}`,
     };
   return {
-    eli5: `${read}, although ${before.client} had already read the newer ${value} at ${at(before.ended)}.`,
+    eli5: `${got}, even though the newer answer, ${value}, was already out.`,
     expert: `${read} although ${before.client} had read ${value} by ${at(before.ended)}: a new–old inversion. ${proof}`,
   };
 }

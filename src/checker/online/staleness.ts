@@ -86,7 +86,7 @@ export const staleReads: Metric<Staleness> = {
     return {
       node: client,
       word: "stale",
-      eli5: `${client} got an old answer: ${key} = ${got}, although ${known.by} had already been told ${missed}.`,
+      eli5: `${client} got an old answer, ${got}. The newer one is ${missed}.`,
       expert:
         known.from === "write"
           ? `${client} read ${key} = ${got}: stale, since ${missed} had been acknowledged to ${known.by} before the read began.`

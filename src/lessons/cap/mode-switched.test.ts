@@ -34,8 +34,8 @@ test("a stale read after the switch ends linearizability for good, with the true
   const [{ time, data }] = verdicts as [TraceEventOf<"verdict">];
   expect(Math.floor(time / SECOND)).toBe(14);
   expect(data.guaranteed).toBe(false);
-  expect(data.result.eli5).toMatch(
-    /^c2 read x = 7 at .* c1 had been told at .* that 5 was written\.$/,
+  expect(data.result.expert).toMatch(
+    /^c2 read x = 7 at .* c1.s write of 5 had been acknowledged at /,
   );
   const verdict = check(historyOf(operationsIn(events)));
   expect(verdict.answer).toBe("no");

@@ -261,7 +261,7 @@ describe("AP", () => {
     expect(verdict(run, "linearizable")).toMatchObject({
       verdict: "violated",
       expert: expect.stringContaining("c2 read x = old"),
-      eli5: expect.stringContaining("c1 had been told"),
+      eli5: "c2 got old, even though new was already saved.",
     });
     const proof = verdict(run, "linearizable").events!.map((id) => run.event(id)!.type);
     expect(proof).toEqual(["call", "return", "call", "return", "call", "return"]);
@@ -308,7 +308,7 @@ describe("AP", () => {
       "at 7s client c1 read x",
     );
     const { eli5, expert } = verdict(run, "linearizable");
-    expect(eli5).toMatch(/^c1 read x = right \| left at .*: several answers at once/);
+    expect(eli5).toBe("c1 got right | left, but there should be only one answer.");
     expect(expert).toMatch(/^c1 read x = right \| left at .*: siblings\./);
   });
 
@@ -324,7 +324,7 @@ describe("AP", () => {
       "at 3s heal",
       "at 7s client c1 read x",
     );
-    expect(verdict(run, "linearizable").eli5).toContain("several answers at once");
+    expect(verdict(run, "linearizable").eli5).toContain("only one answer");
     expect(historyIn(run).at(-1)!.value).toEqual(expect.arrayContaining(["left", "right"]));
   });
 

@@ -32,7 +32,7 @@ test("a wiped disk doesn't count as a violation", () => {
   const run = new Run(scenario, parseScript(text, scriptSchemaOf(scenario)));
   run.seek(10 * SECOND);
   expect(run.world.results.map(({ verdict }) => verdict)).not.toContain("violated");
-  expect(run.world.results[0]!.eli5).toContain("n1’s disk was wiped");
+  expect(run.world.results[0]!.expert).toContain("n1’s disk was wiped");
 });
 
 test("a read of an unwritten key shows “nothing”", () => {

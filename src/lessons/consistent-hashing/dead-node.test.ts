@@ -102,5 +102,5 @@ test.each([
   const run = played([`set placement ${placement}`, "set virtual 1", "at 1s client c1 join s5"], 8);
   const result = run.world.results[scenario.monitors.findIndex(({ id }) => id === invariant)]!;
   expect(result).toMatchObject({ verdict: "violated", guaranteed: false });
-  expect(result.eli5).toContain("This isn’t guaranteed");
+  expect(result.expert).toContain("This isn’t guaranteed");
 });

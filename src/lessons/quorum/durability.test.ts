@@ -59,8 +59,7 @@ test("a write that's lost to a fast clock is reported as outside the model", () 
   expect(overlap).toEqual({ verdict: "holds" });
   expect(stays).toMatchObject({
     verdict: "unknown",
-    expert: expect.stringContaining("missed Lima"),
-    eli5: expect.stringContaining("n2’s clock was set wrong at"),
+    expert: expect.stringMatching(/missed Lima.*n2’s clock was set wrong at/),
   });
 });
 

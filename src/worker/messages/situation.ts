@@ -236,6 +236,7 @@ function effectOnRequests(
         run,
         guide,
         stuck.filter(({ client }) => isWanted(client)),
+        wording,
       );
     if (wording === "expert" || failure.outcome === "ok") return failure[wording];
     // The event's own text quotes the request and the protocol's reason, which mean nothing to a child.
@@ -276,8 +277,14 @@ const hasWrites = ({ requests = {} }: LabGuide): boolean =>
     .flat()
     .some((request) => request.startsWith("write "));
 
-function longestWait(run: RunSnapshot, guide: LabGuide, stuck: RequestActivity["stuck"]): string {
+function longestWait(
+  run: RunSnapshot,
+  guide: LabGuide,
+  stuck: RequestActivity["stuck"],
+  wording: Wording,
+): string {
   const { client, began } = stuck.reduce((a, b) => (a.began <= b.began ? a : b));
+  if (wording === "eli5") return `${client} is still waiting for an answer.`;
   const waited = run.time - began;
   return waited > guide.stuckAfter!
     ? `${client} has been waiting for ${(waited / 1_000_000).toFixed(1)} seconds.`
