@@ -125,7 +125,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “Numbers jump” and watch the cards. Does an answer get a smaller number than its question?",
         student:
-          "Turn off Rule 2, “Take the larger number.” Does every receive still get a higher timestamp than its send?",
+          "Turn off “Take the larger number.” Does every receive still get a higher timestamp than its send?",
       },
     },
   ],

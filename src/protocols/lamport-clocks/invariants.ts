@@ -48,7 +48,8 @@ function clockEvents({ events }: StepView): ClockEvent[] {
       if (!receipt) continue;
       const { clock } = delivered.data.message as ProcessMessage;
       found.push({
-        ...{ node: event.node, event: delivered.id },
+        node: event.node,
+        event: delivered.id,
         clock: receipt.data.clock,
         sent: { by: delivered.peer!, clock, event: delivered.cause },
       });
@@ -99,7 +100,7 @@ export const clockCondition = defineInvariant<ReadonlyMap<NodeId, Stamp>>({
   },
 });
 
-// ── The list ──────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Total order ───────────────────────────────────────────────────────────────────────────────────────────────
 
 /** An update as it was applied. */
 interface Applied extends Update {
@@ -111,7 +112,7 @@ interface Lists {
   /** The first update that any process applied at each position, starting at `from`. */
   readonly agreed: readonly Applied[];
   readonly from: number;
-  /** How many each process has applied. */
+  /** How many updates each process has applied. */
   readonly counts: ReadonlyMap<NodeId, number>;
 }
 

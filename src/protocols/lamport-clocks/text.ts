@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { plural, type LogEvents, type NodeId } from "#sdk";
+import { listOf, plural, type LogEvents, type NodeId } from "#sdk";
 import type { Update } from "./messages.ts";
 
 // Log events. The child's text follows the lesson's story about friends who mail postcards.
@@ -21,13 +21,11 @@ interface Applied extends Named {
   readonly unheard: readonly NodeId[];
 }
 
-interface SentAgain {
+interface Resend {
   readonly to: readonly NodeId[];
   readonly updates: readonly string[];
   readonly clock: number;
 }
-
-const list = (names: readonly string[]): string => names.join(", ");
 
 /** Writes an update's name, such as `3q`, as the pair that the lesson uses. */
 const pairOf = (name: string): string => name.replace(/^(\d+)(.+)$/, "($1, $2)");
@@ -71,15 +69,15 @@ export const logEvents = {
           expert: `${node} applies (${ts}, ${origin}) at position ${place}, because nothing earlier can arrive.`,
         }
       : {
-          eli5: `${node} does what ${origin}’s card says without waiting for ${list(unheard)}.`,
-          expert: `${node} applies (${ts}, ${origin}) at position ${place} without waiting to hear from ${list(unheard)}.`,
+          eli5: `${node} does what ${origin}’s card says without waiting for ${listOf(unheard)}.`,
+          expert: `${node} applies (${ts}, ${origin}) at position ${place} without waiting to hear from ${listOf(unheard)}.`,
         }),
     source: "Lamport 1978, algorithm rule 5",
   }),
-  "sent-again": (node, { to, updates, clock }: SentAgain) => ({
+  "sent-again": (node, { to, updates, clock }: Resend) => ({
     label: "resends",
-    eli5: `${node} hasn’t heard back from ${list(to)} and mails ${updates.length === 1 ? "the card" : "the cards"} again.`,
-    expert: `${node} resends ${list(updates.map(pairOf))} to ${list(to)} at C = ${clock}. An update keeps its original timestamp.`,
+    eli5: `${node} hasn’t heard back from ${listOf(to)} and mails ${updates.length === 1 ? "the card" : "the cards"} again.`,
+    expert: `${node} resends ${listOf(updates.map(pairOf))} to ${listOf(to)} at C = ${clock}. An update keeps its original timestamp.`,
     source: "Lamport 1978 assumes that every message eventually arrives",
   }),
   woke: (node, { clock, applied }: { readonly clock: number; readonly applied: number }) => ({
@@ -129,12 +127,12 @@ export const verdicts = {
     other: string,
     second: string,
   ) => ({
-    eli5: `Step ${position} is card ${one} for ${first}, but it’s card ${other} for ${second}.`,
-    expert: `At position ${position}, ${first} applied ${one} but ${second} applied ${other}.`,
+    eli5: `${first} and ${second} followed different cards at step ${position}.`,
+    expert: `At position ${position}, ${first} applied ${pairOf(one)} but ${second} applied ${pairOf(other)}.`,
   }),
   effectBeforeCause: (origin: string, count: number, cause: string, name: string, by: string) => ({
-    eli5: `${origin} could have heard about ${cause}’s card number ${count} before writing ${name}, but ${by} follows ${name} first.`,
-    expert: `Update ${count} of ${cause} happened before ${origin} made ${name}, but ${by} applies ${name} first.`,
+    eli5: `${cause}’s card came before ${origin}’s, but ${by} followed them the other way around.`,
+    expert: `${cause}’s update #${count} happened before update ${pairOf(name)}, but ${by} applied ${pairOf(name)} first.`,
   }),
 };
 

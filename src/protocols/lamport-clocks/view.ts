@@ -36,7 +36,7 @@ function photosOf({
   log = [],
 }: Partial<ProcessDisk>): NonNullable<NodeView["photos"]> {
   const balance = valueAfter(log);
-  const label = applied > log.length ? `#${applied}` : formatDollars(balance);
+  const label = applied > log.length ? `${applied} done` : formatDollars(balance);
   return [{ value: applied > log.length ? "balance" : String(balance), label, subject: "piggy" }];
 }
 

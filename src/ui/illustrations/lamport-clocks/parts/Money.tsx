@@ -102,7 +102,9 @@ export function Receipt(props: {
   const { bank, hasStamps, isLab, isLarge } = props;
   const [half, line, size] = isLarge ? [108, 34, 17] : [59, 24, 13];
   const margin = isLarge ? 6 : 3;
-  const { nameOf } = useEnvironment();
+  const { nameOf, isForChild } = useEnvironment();
+  const stampOf = (ts: number, origin: string): string =>
+    isForChild ? `${origin}’s ${ts}` : `(${ts}, ${origin})`;
   const entries = bank.entries.slice(-MAX_LINES);
   // The lab's numbers grow, and a small receipt has no room for both a timestamp and a balance.
   const isCramped = isLab && !isLarge;
@@ -147,7 +149,7 @@ export function Receipt(props: {
               <Explained as="Sort key: the update’s timestamp, and then its sender">
                 <Text
                   x={isLab ? 3 : isLarge ? 6 : 10}
-                  text={isLarge ? `(${ts}, ${origin})` : `${ts}${nameOf(origin)[0]}`}
+                  text={isLarge ? stampOf(ts, origin) : `${ts}${nameOf(origin)[0]}`}
                   size={isLarge && !isLab ? 16 : 13}
                   hue={hueFor(origin)}
                 />
