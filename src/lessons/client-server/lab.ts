@@ -1,5 +1,13 @@
 import { SECOND, type LabGuide } from "#sdk";
 
+const WITHOUT_TIMEOUTS = {
+  five: "The kids never give up waiting. If a note or a ticket gets lost, they wait forever.",
+  student:
+    "Without a [timeout](term:timeout), a client never gives up or retries. If a request or a response is lost, that call waits forever.",
+  expert:
+    "Without a [timeout](term:timeout), nothing triggers a retry. A call never ends if a lost message or a crash leaves it unanswered.",
+};
+
 export const lab: LabGuide = {
   about: {
     five: "Mia, Ben, and Zoe send notes to ask for merry-go-round tickets. Bear makes the tickets one at a time.",
@@ -35,16 +43,8 @@ export const lab: LabGuide = {
     },
   ],
   explanations: [
-    {
-      settings: { timeout: "off" },
-      text: {
-        five: "The kids never give up waiting. If a note or a ticket gets lost, they wait forever.",
-        student:
-          "Without a [timeout](term:timeout), a client never gives up or retries. If a request or a response is lost, that call waits forever.",
-        expert:
-          "Without a [timeout](term:timeout), nothing triggers a retry. A call never ends if a lost message or a crash leaves it unanswered.",
-      },
-    },
+    { settings: { timeout: "off", retry: "off" }, text: WITHOUT_TIMEOUTS },
+    { settings: { timeout: "off" }, text: WITHOUT_TIMEOUTS },
     {
       down: "server",
       text: {
@@ -130,7 +130,7 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set load 60% then rule retry off",
+      done: "set load 200% then set load then rule retry off",
       text: {
         five: "When the line is long, slide Traffic back to the middle and turn off “second notes.” Does s1 catch up?",
         student:

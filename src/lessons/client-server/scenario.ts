@@ -39,15 +39,20 @@ const CLIENTS = ["c1", "c2", "c3"];
  * The view finds duplicates among the remembered requests. At the highest load and the longest timeout, about 360
  * requests arrive between a request and its retry.
  */
-const atServer: QueueConfig = { workers: 1, service: SERVICE, remembers: 400 };
-const atClient: ClientConfig = { server: "s1", clients: CLIENTS.length };
+const serverConfig: QueueConfig = { workers: 1, service: SERVICE, remembers: 400 };
+const clientConfig: ClientConfig = { server: "s1", clients: CLIENTS.length };
 
 export const scenario = lesson({
   id: "client-server",
   emblems: { server: "ticket" },
   nodes: [
-    ...CLIENTS.map((id): NodeSpec => ({ id, kind: CLIENT, behavior: client, config: atClient })),
-    { id: "s1", kind: SERVER, behavior: defineQueueServer(() => 1), config: atServer },
+    ...CLIENTS.map((id): NodeSpec => ({
+      id,
+      kind: CLIENT,
+      behavior: client,
+      config: clientConfig,
+    })),
+    { id: "s1", kind: SERVER, behavior: defineQueueServer(() => 1), config: serverConfig },
   ],
   links: (from, to) =>
     from.kind === to.kind

@@ -20,19 +20,21 @@ const clients = nodeSelectors<Client>(CLIENT);
 const servers = nodeSelectors<QueueContext>(SERVER);
 
 /** Returns the IDs of the calls that can still get a response, because a message is in flight or at the server. */
-function alive(world: World): ReadonlySet<string> {
+function answerableCalls(world: World): ReadonlySet<string> {
   const { queue = [], served = [] } = servers.getContext(servers.one(world)) ?? {};
-  const ids = [...(world.arriving() as readonly (Request | Response)[]), ...queue, ...served];
-  return new Set(ids.flatMap((id) => id?.id ?? []));
+  const messages = [...(world.arriving() as readonly (Request | Response)[]), ...queue, ...served];
+  return new Set(messages.flatMap((message) => message?.id ?? []));
 }
 
 /** Reports a violation if a lost message or a crash leaves a client waiting forever. */
-function noneHangs(_: null, { id: event }: { readonly id: EventId }, world: World) {
-  const living = alive(world);
+function checkForStuckCalls(_: null, { id: event }: { readonly id: EventId }, world: World) {
+  const answerable = answerableCalls(world);
   for (const node of clients.all(world)) {
     const { id, calls = [] } = clients.getContext(node) ?? { id: "" };
     const timers = new Set([...node.timers, ...node.backlog].map((entry) => entry.id));
-    const hanging = calls.find(({ op }) => !timers.has(timerOf(op)) && !living.has(idOf(id, op)));
+    const hanging = calls.find(
+      ({ op }) => !timers.has(timerOf(op)) && !answerable.has(idOf(id, op)),
+    );
     if (hanging)
       return violated({
         eli5: `${id} will wait forever for a ticket that isn’t coming.`,
@@ -50,7 +52,7 @@ export const everyCallEnds = defineInvariant<null>({
   eli5: "No one waits forever.",
   source: "gRPC documentation, Deadlines",
   start: () => null,
-  on: { drop: noneHangs, crash: noneHangs },
+  on: { drop: checkForStuckCalls, crash: checkForStuckCalls },
 });
 
 /** Counts the requests of a call that the server hasn't received yet. */
@@ -63,7 +65,12 @@ interface Sent {
 type Calls = ReadonlyMap<string, Sent>;
 
 /** Updates a call, and reports a violation if its client gave up after only one lost request. */
-function after(calls: Calls, id: string, change: Partial<Sent>, event: EventId): Calls | Violation {
+function updateCall(
+  calls: Calls,
+  id: string,
+  change: Partial<Sent>,
+  event: EventId,
+): Calls | Violation {
   const before = calls.get(id);
   if (!before) return calls;
   const call = { ...before, ...change };
@@ -96,20 +103,20 @@ export const survivesOneLoss = defineInvariant<Calls>({
     },
     duplicate: {
       Request: (calls, { id }, event) =>
-        after(calls, id, { sent: (calls.get(id)?.sent ?? 0) + 1 }, event.id),
+        updateCall(calls, id, { sent: (calls.get(id)?.sent ?? 0) + 1 }, event.id),
     },
     deliver: { Request: (calls, { id }) => withoutEntry(calls, id) },
     drop: {
       Request(calls, { id }, { id: event }, world) {
         // The guarantee covers only a server that is running.
         if (servers.one(world).status === "crashed") return withoutEntry(calls, id);
-        return after(calls, id, { lost: (calls.get(id)?.lost ?? 0) + 1 }, event);
+        return updateCall(calls, id, { lost: (calls.get(id)?.lost ?? 0) + 1 }, event);
       },
     },
     crash: (calls, { node }) => new Map([...calls].filter(([, { client }]) => client !== node)),
     log: {
       "gave-up": (calls, { op }, { node, id }) =>
-        after(calls, idOf(node, op), { givenUp: true }, id),
+        updateCall(calls, idOf(node, op), { givenUp: true }, id),
     },
   },
 });

@@ -42,7 +42,7 @@ export interface ClientConfig {
 export interface Call {
   readonly op: number;
   readonly attempt: number;
-  /** Whether the client will stop waiting by itself. */
+  /** Whether the client will stop waiting after a timeout. */
   readonly timed: boolean;
 }
 

@@ -6,7 +6,7 @@ import { RETRY, TIMEOUT } from "./machine.ts";
 
 const RPC = "Birrell & Nelson 1984, §3";
 
-interface OfCall {
+interface CallDetails {
   readonly op: number;
 }
 
@@ -16,12 +16,12 @@ export const logEvents = {
     expert: `${client} calls the server.`,
     weight: "detail",
   }),
-  "asked-again": (client, _: OfCall) => ({
+  "asked-again": (client, _: CallDetails) => ({
     eli5: `No ticket came, so ${client} sends a second note.`,
     expert: `${client} times out and retries the request.`,
     source: RPC,
   }),
-  "gave-up": (client, _: OfCall) => ({
+  "gave-up": (client, _: CallDetails) => ({
     eli5: `${client} gets tired of waiting and gives up.`,
     expert: `${client} times out and gives up, without knowing whether the server did the work.`,
     source: RPC,
