@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Several cooks bake pizzas, and one waiter decides who gets each order. If he picks badly, your order waits while other cooks have nothing to do.",
+    five: "The class orders pizzas, and the waiter sends each kid to a cook. Can he keep the lines short?",
     student:
       "A [load balancer](term:load-balancer) sends each request to one of several servers, each with its own queue. The algorithm that picks the server determines how long requests wait.",
   },
@@ -65,7 +65,7 @@ export const lab: LabGuide = {
         five: "Lots of cooks are asleep. The waiter can pass out orders, but he can’t bake!",
         student:
           "At least half of the servers are down. A balancer can spread the load, but it can’t add capacity.",
-        expert: "Above the remaining capacity, no algorithm keeps the queues stable.",
+        expert: "No algorithm can keep queues stable if load exceeds capacity.",
       },
     },
     {

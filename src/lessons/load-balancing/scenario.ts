@@ -96,6 +96,8 @@ export const scenario = lesson({
     "The balancer": "The waiter",
     counts: "lines",
     idle: "free",
+    checks: "calls",
+    "most at one server": "longest line",
     Random: "Blindfold",
     Algorithm: "How the waiter picks",
     "Round robin": "Take turns",

@@ -35,32 +35,34 @@ function detectionTime(world: World): Micros {
 }
 
 /** Tracks how long the balancer has been running at a steady clock rate with health checks on. */
-interface Watch {
+interface ProbingPeriod {
   readonly since: Micros;
   readonly rate: number;
+  /** Whether the balancer can send its probes on time. */
   readonly able: boolean;
+  /** Whether health checks are on. */
   readonly checks: boolean;
 }
 
-function startWatch(world: World): Watch {
+function firstPeriod(world: World): ProbingPeriod {
   return { since: 0, rate: balancerIn(world).clock.rate, able: true, checks: true };
 }
 
 /**
- * Updates the watch after a step, and returns the same object if nothing changed. Turning health checks off doesn't
+ * Updates the period after a step, and returns the same object if nothing changed. Turning health checks off doesn't
  * excuse a violation, but turning them back on restarts the detection time.
  */
-function watching(watch: Watch, world: World): Watch {
+function updatePeriod(period: ProbingPeriod, world: World): ProbingPeriod {
   const { status, slow, busyUntil, clock } = balancerIn(world);
   const able = status === "up" && slow === 0 && busyUntil <= world.time && !world.holdTimers;
   const checks = world.settings.rules[HEALTH_CHECK] !== false;
   const { rate } = clock;
-  if (able === watch.able && checks === watch.checks && rate === watch.rate) return watch;
-  const restarts = rate !== watch.rate || (able && !watch.able) || (checks && !watch.checks);
-  return { since: restarts ? world.time : watch.since, rate, able, checks };
+  if (able === period.able && checks === period.checks && rate === period.rate) return period;
+  const restarts = rate !== period.rate || (able && !period.able) || (checks && !period.checks);
+  return { since: restarts ? world.time : period.since, rate, able, checks };
 }
 
-// ── No traffic to dead servers────────────────────────────────────────────────────────────────────────────────
+// ── No traffic to dead servers ───────────────────────────────────────────────────────────────────────────────
 
 interface Dead {
   readonly since: Micros;
@@ -68,9 +70,9 @@ interface Dead {
   readonly event: EventId;
 }
 
-interface Targets {
-  readonly watch: Watch;
-  /** Servers that are down, paused or cut off. */
+interface DeadServers {
+  readonly period: ProbingPeriod;
+  /** Servers that are down, paused, or cut off. */
   readonly dead: ReadonlyMap<NodeId, Dead>;
   readonly network: Network;
 }
@@ -89,36 +91,36 @@ const CHANGES: ReadonlySet<TraceEventType> = new Set([
 ]);
 
 /** No request is sent to a server that has been dead for longer than it takes to notice. */
-const noTrafficToTheDead = defineInvariant<Targets>({
+const noTrafficToTheDead = defineInvariant<DeadServers>({
   ...invariantInfo.noTrafficToTheDead,
-  start: (world) => ({ watch: startWatch(world), dead: new Map(), network: world.network }),
+  start: (world) => ({ period: firstPeriod(world), dead: new Map(), network: world.network }),
   on: {
     send: {
-      Request(targets, _, { id, time, node, peer }, world) {
-        const dead = targets.dead.get(peer);
-        const { able, since } = targets.watch;
+      Request(state, _, { id, time, node, peer }, world) {
+        const dead = state.dead.get(peer);
+        const { able, since } = state.period;
         const bound = detectionTime(world);
-        if (!dead || !able || time - Math.max(dead.since, since) <= bound) return targets;
+        if (!dead || !able || time - Math.max(dead.since, since) <= bound) return state;
         return violated({
-          ...verdicts.sentToTheDead(peer, time - dead.since, time, bound),
+          ...verdicts.sentToDead(peer, time - dead.since, time, bound),
           nodes: [node, peer],
           events: [dead.event, id],
         });
       },
     },
   },
-  step(targets, { events }, world) {
+  step(state, { events }, world) {
     const { network, time } = world;
-    const watch = watching(targets.watch, world);
+    const period = updatePeriod(state.period, world);
     const change = events.find(({ type }) => CHANGES.has(type));
-    if (change === undefined && network === targets.network)
-      return watch === targets.watch ? targets : { ...targets, watch };
+    if (change === undefined && network === state.network)
+      return period === state.period ? state : { ...state, period };
     const dead = serversIn(world)
       .filter((server) => isDead(world, server))
       .map(({ spec: { id } }): [NodeId, Dead] => {
-        return [id, targets.dead.get(id) ?? { since: time, event: change?.id ?? 0 }];
+        return [id, state.dead.get(id) ?? { since: time, event: change?.id ?? 0 }];
       });
-    return { watch, dead: new Map(dead), network };
+    return { period, dead: new Map(dead), network };
   },
 });
 
@@ -131,95 +133,95 @@ interface Lost {
   readonly event: EventId;
 }
 
-interface Answers {
-  readonly watch: Watch;
+interface LostRequests {
+  readonly period: ProbingPeriod;
   /** The requests that the balancer accepted but no running server has, by ID. */
   readonly lost: ReadonlyMap<string, Lost>;
 }
 
 /** Records that these requests were lost at a server. A request that was already lost keeps its original time. */
-function lose(
-  answers: Answers,
+function markLost(
+  state: LostRequests,
   ids: readonly string[],
   server: NodeId,
   { id: event, time: since }: Pick<TraceEvent, "id" | "time">,
-): Answers {
-  const fresh = ids.filter((id) => !answers.lost.has(id));
-  if (fresh.length === 0) return answers;
-  const lost = new Map(answers.lost);
+): LostRequests {
+  const fresh = ids.filter((id) => !state.lost.has(id));
+  if (fresh.length === 0) return state;
+  const lost = new Map(state.lost);
   for (const id of fresh) lost.set(id, { since, server, event });
-  return { ...answers, lost };
+  return { ...state, lost };
 }
 
 /** Returns the IDs of the requests that a server's crash destroys. A request or response in flight survives. */
 function requestsLostWith(world: World, server: NodeId): string[] {
-  const traveling = new Set(
+  const inFlight = new Set(
     [...world.packets.values()].map(({ message }) => (message as Partial<Request>).id),
   );
   return (balancerOf(world)?.requests ?? [])
     .filter(
-      (request) => request.server === server && !request.answered && !traveling.has(request.id),
+      (request) => request.server === server && !request.answered && !inFlight.has(request.id),
     )
     .map(({ id }) => id);
 }
 
 function afterCrash(
-  answers: Answers,
+  state: LostRequests,
   event: ObservedEvent<"crash" | "error">,
   world: World,
-): Answers {
+): LostRequests {
   const { node } = event;
   // The guarantee doesn't cover requests that the balancer forgets in its own crash.
-  if (node === balancerIn(world).spec.id) return { ...answers, lost: new Map() };
+  if (node === balancerIn(world).spec.id) return { ...state, lost: new Map() };
   return isServer(world.node(node))
-    ? lose(answers, requestsLostWith(world, node), node, event)
-    : answers;
+    ? markLost(state, requestsLostWith(world, node), node, event)
+    : state;
 }
 
 /** Stops tracking a lost request once the balancer resends, answers, or refuses it. */
 function afterSending(
-  answers: Answers,
+  state: LostRequests,
   { id }: { readonly id: string },
   { node }: ObservedEvent<"send">,
   world: World,
-): Answers {
-  if (!answers.lost.has(id) || node !== balancerIn(world).spec.id) return answers;
-  const lost = new Map(answers.lost);
+): LostRequests {
+  if (!state.lost.has(id) || node !== balancerIn(world).spec.id) return state;
+  const lost = new Map(state.lost);
   lost.delete(id);
-  return { ...answers, lost };
+  return { ...state, lost };
 }
 
 /** A request that a crashed server lost is resent or refused in time, unless the balancer itself has crashed. */
-const everyRequestAnswered = defineInvariant<Answers>({
+const everyRequestAnswered = defineInvariant<LostRequests>({
   ...invariantInfo.everyRequestAnswered,
   assumes: [disksSurvive],
-  start: (world) => ({ watch: startWatch(world), lost: new Map() }),
+  start: (world) => ({ period: firstPeriod(world), lost: new Map() }),
   on: {
     crash: afterCrash,
     error: afterCrash,
     send: { Request: afterSending, Response: afterSending, Refused: afterSending },
     drop: {
-      Request(answers, { id }, event, world) {
-        if (event.data.reason !== "crashed") return answers;
+      Request(state, { id }, event, world) {
+        if (event.data.reason !== "crashed") return state;
         // A copy can be dropped long after the request has moved to another server or been answered.
         const request = balancerOf(world)?.requests.find((entry) => entry.id === id);
         return request?.server === event.peer && !request.answered
-          ? lose(answers, [id], event.peer, event)
-          : answers;
+          ? markLost(state, [id], event.peer, event)
+          : state;
       },
     },
   },
-  step(answers, _, world) {
-    const watch = watching(answers.watch, world);
-    for (const [id, { since, server, event }] of watch.able ? answers.lost : []) {
-      if (world.time - Math.max(since, watch.since) <= detectionTime(world)) continue;
+  step(state, _, world) {
+    const period = updatePeriod(state.period, world);
+    for (const [id, { since, server, event }] of period.able ? state.lost : []) {
+      if (world.time - Math.max(since, period.since) <= detectionTime(world)) continue;
       return violated({
         ...verdicts.requestLost(server, id, since, world.time - since),
         nodes: [server],
         events: [event],
       });
     }
-    return watch === answers.watch ? answers : { ...answers, watch };
+    return period === state.period ? state : { ...state, period };
   },
 });
 

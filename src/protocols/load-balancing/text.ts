@@ -12,7 +12,7 @@ import {
 // Log events. The child's versions are set in a pizza shop, where a waiter takes orders to the cooks.
 
 /** A late or duplicate response. */
-interface Answered {
+interface LateResponse {
   readonly server: NodeId;
   readonly id: string;
 }
@@ -40,17 +40,17 @@ export const logEvents = {
     expert: "No server is in rotation, so the request is refused (503 Service Unavailable).",
     source: "RFC 9110 §15.6.4",
   }),
-  "answered-late": (_, { server, id, by }: Answered & { readonly by: NodeId }) => ({
+  "answered-late": (_, { server, id, by }: LateResponse & { readonly by: NodeId }) => ({
     eli5: `${server} was only napping and finished the pizza. ${by} is baking the same one for nothing.`,
     expert: `${server} was presumed dead but responds to request ${shortId(id)}, which ${by} is also processing. The first response wins.`,
     source: "Chandra & Toueg 1996, accuracy",
   }),
-  "answered-twice": (_, { server, id }: Answered) => ({
+  "answered-twice": (_, { server, id }: LateResponse) => ({
     eli5: `${server} baked a pizza that another cook already made.`,
     expert: `The balancer discards a second response to request ${shortId(id)}, from ${server}. The request was processed twice.`,
     weight: "detail",
   }),
-  "answered-too-late": (_, { server, id }: Answered) => ({
+  "answered-too-late": (_, { server, id }: LateResponse) => ({
     eli5: `${server} finished a pizza, but the waiter had stopped waiting for it.`,
     expert: `The balancer discards ${server}’s response to request ${shortId(id)}, which already timed out.`,
     weight: "detail",
@@ -91,7 +91,7 @@ export const invariantInfo = {
 };
 
 export const verdicts = {
-  sentToTheDead: (peer: string, waited: Micros, time: Micros, bound: Micros) => ({
+  sentToDead: (peer: string, waited: Micros, time: Micros, bound: Micros) => ({
     eli5: `The waiter took an order to ${peer}, who hasn’t answered for ${formatSpan(waited)}.`,
     expert: `At ${formatSeconds(time)}, a request was sent to ${peer}, which had been unreachable for ${formatSpan(waited)}. Health checks would have noticed within ${formatSpan(bound)}.`,
   }),
