@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The cook knows what’s for lunch, but the kitchen is far away. The kids write the answer on a board so that everyone can read it quickly.",
+    five: "The cook knows what’s for lunch, but she’s busy and slow to answer. The kids write the answer on a board so that everyone can read it quickly.",
     student:
       "Web servers show a lunch menu that’s stored in a slow database. A cache keeps a copy in memory until its [time to live](term:time-to-live) runs out, so most reads skip the database.",
     expert:
@@ -28,7 +28,7 @@ export const lab: LabGuide = {
       text: {
         five: "The board is gone, and the cook is asleep. There’s nobody left to ask!",
         student:
-          "With both the cache and the database down, reads have nothing to fall back on. The database’s menu is safe on its disk.",
+          "With both the cache and the database down, reads have nothing to fall back on. Only writes that reached the database’s disk survive.",
         expert:
           "Reads time out at the cache and then retry the database until their 3 s deadline. Only committed writes survive a crash.",
       },
@@ -141,7 +141,7 @@ export const lab: LabGuide = {
       fault: "none",
       settings: { lease: "off" },
       text: {
-        five: "Nobody checks tickets. If lunch changes while a kid is walking back from the kitchen, that kid writes the old lunch on the board.",
+        five: "Nobody checks tickets. If lunch changes while a kid is waiting for the cook’s answer, that kid writes the old lunch on the board.",
         student:
           "The cache ignores leases. If a write happens during another server’s query, that server can put the old value back in the cache.",
         expert:
@@ -183,7 +183,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The kids check the board first. If it’s empty or they can’t see it, they take the long walk to the kitchen.",
+        five: "The kids check the board first. If it’s empty or they can’t see it, they have to ask the busy cook.",
         student:
           "A web server reads from the cache first. After a miss, or 100 ms without a response, it queries the database, which takes longer.",
         expert:
@@ -202,7 +202,7 @@ export const lab: LabGuide = {
     {
       done: "crash db",
       text: {
-        five: "Use “Heal all,” wait a moment, and send the cook to bed. What still works?",
+        five: "Use “Heal all,” wait a moment, and click the cook to start a nap. What still works?",
         student:
           "Use “Heal all,” let the cache refill, and crash the database. Which requests still succeed?",
       },
@@ -218,9 +218,9 @@ export const lab: LabGuide = {
     {
       done: "set policy write-back then crash db",
       text: {
-        five: "Switch to “Tell later,” then send the cook to bed again. Can the kids change lunch now?",
+        five: "Switch to “Tell later,” and let the cook nap again. Then click Lily a few times. Can she change lunch?",
         student:
-          "Switch to write-back, which starts a new run, and crash the database again. Do writes succeed now?",
+          "Switch to write-back and crash the database again. Then click Web 1 a few times. Do its writes succeed?",
       },
     },
   ],

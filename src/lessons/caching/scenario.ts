@@ -45,7 +45,7 @@ import { progress } from "../../protocols/caching/progress.ts";
 import { legend, renderersFor } from "../../protocols/caching/view.ts";
 import { webServer } from "../../protocols/caching/web-server.ts";
 
-const FIRST = { value: "soup", version: 1 };
+const INITIAL_ROW = { value: "soup", version: 1 };
 const KIDS = ["Lily", "Max", "Zoe"];
 
 /** Places up to three web servers in a column, and more than that in a grid. */
@@ -72,7 +72,7 @@ function variantOf({ servers, policy }: Choices) {
   const nodes: NodeSpec[] = [
     ...nodeGroup(web, { kind: "client", behavior: webServer, config }),
     { id: "cache", kind: "cache", behavior: cache },
-    { id: "db", kind: "database", behavior: database, disk: { row: FIRST } },
+    { id: "db", kind: "database", behavior: database, disk: { row: INITIAL_ROW } },
   ];
   const layout = {
     ...inRows(web),
@@ -97,6 +97,7 @@ function variantOf({ servers, policy }: Choices) {
       ...named((i) => KIDS[i] ?? `Kid ${i + 1}`),
       cache: "Board",
       db: "Cook",
+      menu: "lunch",
       "Write policy": "New lunch",
       "Cache-aside": "Erase",
       "Write-through": "Tell now",
@@ -125,7 +126,7 @@ function variantOf({ servers, policy }: Choices) {
       query: "question",
       queries: "questions",
       "told to wait": "waiting by the board",
-      refused: "too old",
+      refused: "not allowed",
       "Since the copy expired": "Since the chalk faded",
       "web server": "hungry kid",
       "waiting for the database": "running to the kitchen",
@@ -171,7 +172,7 @@ export const scenario = lesson({
   ],
   operations: dataOperations,
   keys: [KEY],
-  object: { initially: [{ operation: { f: "write", key: KEY, value: FIRST.value } }] },
+  object: { initially: [{ operation: { f: "write", key: KEY, value: INITIAL_ROW.value } }] },
   timers: [...WEB_TIMERS, "ttl", "flush", "query"],
   presets: definePresets(presetTexts, { stampede: STAMPEDE, race: ["set workload off", ...RACE] }),
   faults: { ...DEFAULT_FAULTS, stall: true },

@@ -54,13 +54,13 @@ export interface Cache extends Settings {
 type CacheNode = ProtocolNode<CachingMessage, typeof logEvents, Cache>;
 
 /** How long other readers wait for the web server that holds the lease, in µs. */
-export const LOADING = SECOND;
+export const LEASE_TIMEOUT = SECOND;
 
 /** Returns the time to live, in µs. */
 export const ttlIn = ({ parameters }: Settings): Micros =>
   Math.round(numberOf(parameters["ttl"]) * SECOND);
 
-const isAlive = (cache: Cache, { lease, monotonic }: Received<Set | Updated>): boolean =>
+const isWithinTtl = (cache: Cache, { lease, monotonic }: Received<Set | Updated>): boolean =>
   lease + ttlIn(cache) > monotonic;
 
 const { machine, action } = protocol<CachingMessage, typeof logEvents, Cache>()({
@@ -78,14 +78,14 @@ const { machine, action } = protocol<CachingMessage, typeof logEvents, Cache>()(
     "a lease is outstanding": ({ loader, revoked, ...cache }, { monotonic }: StepInput) =>
       ruleOn(cache, SINGLE_FLIGHT) &&
       !!loader &&
-      loader.lease > Math.max(revoked, monotonic - LOADING),
+      loader.lease > Math.max(revoked, monotonic - LEASE_TIMEOUT),
     "lease is revoked": (cache, { lease }: Set) => ruleOn(cache, LEASE) && lease <= cache.revoked,
-    "is within the TTL": isAlive,
+    "is within the TTL": isWithinTtl,
     "uses write-back": ({ parameters }) => parameters["policy"] === "write-back",
     "is outdated": ({ newest }, { version }: Updated) => version < newest,
     // After a crash, the cache can't tell whether an earlier write has been overwritten.
     "is recent": (cache, update: Received<Updated>) =>
-      update.lease > cache.started && isAlive(cache, update),
+      update.lease > cache.started && isWithinTtl(cache, update),
     "acknowledges the copy": ({ since }, { lease }: Updated) => lease === since,
   },
   delays: {

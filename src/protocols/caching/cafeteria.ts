@@ -8,7 +8,7 @@ import {
   type NodeId,
   type VisualMetric,
 } from "#sdk";
-import { LOADING, type Cache } from "./cache.ts";
+import { LEASE_TIMEOUT, type Cache } from "./cache.ts";
 import { QUERY, type Database } from "./database.ts";
 import { LEASE, SINGLE_FLIGHT, type CachingMessage, type Lease } from "./messages.ts";
 import type { logEvents } from "./text.ts";
@@ -258,7 +258,9 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         menu,
         answers,
         validFrom: hasLeases && cache ? revoked + 1 : null,
-        loader: isLoading ? { lease: issued, from: issuedAt, until: issuedAt + LOADING } : null,
+        loader: isLoading
+          ? { lease: issued, from: issuedAt, until: issuedAt + LEASE_TIMEOUT }
+          : null,
       },
     };
   },

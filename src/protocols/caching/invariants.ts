@@ -12,7 +12,7 @@ import {
   type EventId,
   type World,
 } from "#sdk";
-import { LOADING, ttlIn } from "./cache.ts";
+import { LEASE_TIMEOUT, ttlIn } from "./cache.ts";
 import type { Database } from "./database.ts";
 import {
   invariantInfo,
@@ -36,7 +36,7 @@ import {
 const { defineInvariant } = defineChecks<typeof logEvents, CachingMessage>();
 
 /** Builds an invariant that requires every read to see the writes whose deadline passed before the read began. */
-const readsFind = (info: InvariantInfo, due: Deadline) =>
+const freshnessInvariant = (info: InvariantInfo, due: Deadline) =>
   defineInvariant<readonly Write[]>({
     ...info,
     guaranteed: notWriteBack,
@@ -58,20 +58,20 @@ const readsFind = (info: InvariantInfo, due: Deadline) =>
     },
   });
 
-export const noStaleReads = readsFind(
+export const noStaleReads = freshnessInvariant(
   { ...invariantInfo.noStaleReads, assumes: [disksSurvive] },
   onceAcknowledged,
 );
 
 /** This factor allows for drift in the cache's clock. */
-const SLACK = 1.1;
+const DRIFT_MARGIN = 1.1;
 
-export const boundedStaleness = readsFind(
+export const boundedStaleness = freshnessInvariant(
   { ...invariantInfo.boundedStaleness, assumes: [disksSurvive, clocksAgree, timersFire(SECOND)] },
-  ({ committed }, settings) => committed + SLACK * ttlIn(settings),
+  ({ committed }, settings) => committed + DRIFT_MARGIN * ttlIn(settings),
 );
 
-const over = () => null;
+const endLoad = () => null;
 
 /** Remembers which web server was sent to the database, and when. */
 export const oneLoad = defineInvariant<{ readonly by: NodeId; readonly at: Micros } | null>({
@@ -80,12 +80,12 @@ export const oneLoad = defineInvariant<{ readonly by: NodeId; readonly at: Micro
   start: () => null,
   on: {
     crash: (load, { node }) => (node === "cache" ? null : load),
-    deliver: { Set: over },
+    deliver: { Set: endLoad },
     send: {
-      Deleted: over,
-      Stored: over,
+      Deleted: endLoad,
+      Stored: endLoad,
       Miss(load, _, { peer, time, id }) {
-        if (!load || time - load.at > LOADING / SLACK) return { by: peer, at: time };
+        if (!load || time - load.at > LEASE_TIMEOUT / DRIFT_MARGIN) return { by: peer, at: time };
         const text = secondLoad(load.by, load.at, peer);
         return violated({ ...text, nodes: [load.by, peer], events: [id] });
       },

@@ -8,7 +8,7 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { LOADING, ttlIn, type Cache } from "./cache.ts";
+import { LEASE_TIMEOUT, ttlIn, type Cache } from "./cache.ts";
 import { QUERY } from "./database.ts";
 import { TIMEOUT, type WebServer } from "./web-server.ts";
 
@@ -23,7 +23,7 @@ const CACHE_LIMITS = { maxDelay: 49 * MILLISECOND };
 /** Single flight makes readers wait for the lease holder, even if that web server can’t fill the cache. */
 function loaderFault(world: World, loader: NodeId): string | null {
   // The four messages of a refill have to arrive before the lease or the copy expires.
-  const limits = { maxDelay: (Math.min(LOADING, ttlIn(world.settings)) - QUERY) / 4 };
+  const limits = { maxDelay: (Math.min(LEASE_TIMEOUT, ttlIn(world.settings)) - QUERY) / 4 };
   const fault =
     groupFault(world, [loader, "db"], limits) ?? groupFault(world, [loader, "cache"], limits);
   return fault && `${loader} got the lease and can’t fill the cache (${fault})`;

@@ -109,8 +109,8 @@ export const secondLoad = (first: string, since: Micros, second: string) => ({
 });
 
 export const onlyCached = (node: string) => ({
-  eli5: `${node} wrote a new lunch on the board, but the cook doesn’t know. If the board gets erased now, it’s forgotten.`,
-  expert: `${node}’s write was acknowledged, but only the cache has the value. If the cache crashes now, the write is lost.`,
+  eli5: `${node} wrote a new lunch on the board before the cook knew about it. That’s risky, because boards can fall down!`,
+  expert: `${node}’s write was acknowledged while only the cache had the value, so a cache crash could have lost it.`,
 });
 
 export const writeLost = (node: string, value: unknown) => ({
