@@ -287,3 +287,15 @@ test("a scene of a hundred dots has a legend", async ({ page }) => {
   await page.goto("./#/distributed-hash-table?scene=7.1");
   await expect(page.getByRole("list", { name: "Legend" })).toContainText("peer");
 });
+
+test("an optional scene can be skipped, but not in the child's story", async ({ page }) => {
+  const lesson = scenesOf("microservices");
+  const number = lesson.scenes.findIndex(({ isOptional }) => isOptional) + 1;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page, `#/microservices?scene=${number}.1`);
+  const reader = new Reader(page);
+  await expect(reader.text).toContainText(/Scene \d+ of \d+ · Optional/);
+  await reader.button("Skip it").click();
+  await reader.waitForBeat(beat(lesson, number + 1, 1).caption);
+  expect(lesson.child!.scenes.filter(({ isOptional }) => isOptional)).toEqual([]);
+});

@@ -162,6 +162,8 @@ function childScene(whole: LessonScene, section: Section, quoted: FindQuote): Le
   const { beside } = relabel(quote, scene.beside, undefined);
   return {
     ...scene,
+    // The story needs every scene that it tells.
+    ...(scene.isOptional && { isOptional: undefined }),
     title: quote.title,
     ...(beside && { beside }),
     parts,

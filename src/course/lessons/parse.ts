@@ -330,7 +330,10 @@ function parseExercise(section: Section, scene: SceneRun, runs: ReadRun): Exerci
 
 function parseScene(section: Section, readRun: ReadRun): LessonScene {
   const line = lineOf(section.heading);
-  const setting = parseSetting(section, readRun);
+  let isOptional: LessonScene["isOptional"];
+  const setting = parseSetting(section, readRun, undefined, {
+    optional: () => void (isOptional = true),
+  });
   if (section.body[0] && section.body[0].type !== "heading")
     throw new LessonError(lineOf(section.body[0]), "text belongs under a beat’s heading (###)");
   const parts: ScenePart[] = [];
@@ -349,7 +352,7 @@ function parseScene(section: Section, readRun: ReadRun): LessonScene {
     throw new LessonError(line, "a toy must be the last beat of its scene");
   if (parts.filter((part) => part.type === "beat" && part.isPuzzle).length > 1)
     throw new LessonError(line, "a scene can have only one puzzle");
-  return { title: section.title, ...setting, parts, ...ending };
+  return { title: section.title, ...setting, ...(isOptional && { isOptional }), parts, ...ending };
 }
 
 const EXAM = "Exam questions";

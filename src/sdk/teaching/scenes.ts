@@ -146,6 +146,8 @@ export interface LessonScene extends SceneRun {
   readonly title: string;
   /** Set in the child's track if the story leaves this scene out. */
   readonly skipped?: true;
+  /** Set if the scene goes beyond the basics. The learner can skip it and still complete the lesson. */
+  readonly isOptional?: true | undefined;
   /** The positions of the same nodes as `stage`, for a phone. */
   readonly phoneStage?: readonly SceneNodePosition[];
   /** The playback speed in simulated seconds per real second, unless a step (beat) of the scene overrides it. */

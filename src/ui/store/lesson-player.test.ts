@@ -363,3 +363,20 @@ test("a slow second run doesn't show its ending early, and a beat waits for it",
   expect(second.position).toEqual([OTHER, 5]);
   expect(panelTime()).toBe(5);
 });
+
+test("a lesson is complete without its optional scene, but not without another", async () => {
+  const [first, second, third] = lesson.scenes;
+  await enter(null);
+  const player = getLessonPlayer(worker.lab);
+  const scenes = [first!, { ...second!, isOptional: true as const }, third!];
+  await player.show({ ...lesson, scenes }, { scene: 0, part: 3 });
+  vi.spyOn(progress, "of").mockReturnValue([]);
+  const completed: unknown[] = [];
+  player.on("complete", (event) => completed.push((event as { what: string }).what));
+  await player.next();
+  expect(completed).toEqual(["scene"]);
+  await player.goTo(2);
+  await player.next();
+  expect(completed).toEqual(["scene", "scene", "lesson"]);
+  vi.restoreAllMocks();
+});

@@ -303,7 +303,7 @@ export class LessonPlayer {
       await (await this.#tour()).leavePart(this.lab, lecture, by, state.captions);
   }
 
-  /** Records a scene as completed, and the lesson too if all of its scenes are now complete. */
+  /** Records a scene as completed, and the lesson too if all of its required scenes are now complete. */
   #finish(scene: number): void {
     const { id, lesson } = this.state.getState();
     if (id === null || !lesson) return;
@@ -311,7 +311,8 @@ export class LessonPlayer {
     this.#finished.add(String(scene + 1));
     this.#report("complete", { scene: scene + 1, what: "scene" });
     const seen = new Set([...this.#finished, ...progress.of(id, "scene").map((entry) => entry.id)]);
-    if (!lesson.scenes.every(({ skipped }, i) => skipped || seen.has(String(i + 1)))) return;
+    if (!lesson.scenes.every((one, i) => one.skipped || one.isOptional || seen.has(String(i + 1))))
+      return;
     progress.done({ lesson: id, what: "lesson", id });
     this.#report("complete", { scene: null, what: "lesson" });
   }

@@ -12,10 +12,11 @@ import { useLessonPlayer } from "./use-lesson-player.ts";
 /** The current step's text, in reading order: what to watch, what happened, and why. */
 export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; readonly beat: Beat }) {
   const player = useLessonPlayer();
-  const { scene, settled } = useStore(player.state);
+  const { scene, part, settled } = useStore(player.state);
   const level = usePage((page) => page.level);
   const hasCaption = useCaptionInPane();
   const { number, total } = countScenes(lesson, scene);
+  const { title, isOptional } = lesson.scenes[scene]!;
   // Under a phone's stage, the Watch line shows only during motion. Without any, the learner hasn't read it yet.
   const startsWithWatch = hasCaption || beat.moves.length === 0;
   const watch = (
@@ -28,9 +29,18 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
     <>
       <p className={styles.where}>
         Scene {number} of {total}
+        {isOptional && " · Optional"}
         <EarlierButton />
       </p>
-      <h2>{lesson.scenes[scene]!.title}</h2>
+      <h2>{title}</h2>
+      {isOptional && part === 0 && (
+        <p className={styles.optional}>
+          This scene goes beyond the basics.{" "}
+          <button type="button" onClick={() => void player.goTo(scene + 1)}>
+            Skip it
+          </button>
+        </p>
+      )}
       {startsWithWatch && (
         <div className={styles.cue} data-playing={!settled}>
           {watch}

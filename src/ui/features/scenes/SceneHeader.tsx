@@ -76,19 +76,21 @@ function SceneBars() {
   const done = new Set(doneIn(list, id, "scene").map((entry) => entry.id));
   return (
     <ol className={styles.bars} aria-label="Scenes">
-      {lesson.scenes.map(({ title, parts, skipped }, i) => {
+      {lesson.scenes.map(({ title, parts, skipped, isOptional }, i) => {
         if (skipped) return null;
         const { number } = countScenes(lesson, i);
         const fraction = i < scene ? 1 : i > scene ? 0 : (part + 1) / parts.length;
+        const name = isOptional ? `${title} (optional)` : title;
         const finished = done.has(String(i + 1));
         return (
           <li key={title}>
             <button
               type="button"
-              title={`${number}. ${title}`}
-              aria-label={`Scene ${number}: ${title}${finished ? ", finished" : ""}`}
+              title={`${number}. ${name}`}
+              aria-label={`Scene ${number}: ${name}${finished ? ", finished" : ""}`}
               aria-current={i === scene ? "step" : undefined}
               data-done={finished}
+              data-optional={isOptional}
               onClick={() => void player.goTo(i)}
             >
               <span style={{ width: `${100 * fraction}%` }} />
