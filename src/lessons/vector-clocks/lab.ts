@@ -11,10 +11,7 @@ export const lab: LabGuide = {
   traffic: { parameter: "workload", values: ["off", "on", "busy"] },
   start: ["fire p nextLetter to q"],
   window: 4 * SECOND,
-  metrics: [
-    { type: "count", events: ["received"], label: "messages received" },
-    { type: "gauge", metric: "missed", label: "stamped too low" },
-  ],
+  metrics: [{ type: "gauge", metric: "missed", label: "stamped too low" }],
   alarms: [
     {
       metric: "missed",
@@ -61,7 +58,7 @@ export const lab: LabGuide = {
     {
       fault: "crash",
       text: {
-        five: "A sleeping friend does nothing new, so that friend’s number stops growing. The others keep counting.",
+        five: "A sleeping friend does nothing new, so that friend’s number stops growing. Anyone who’s awake keeps counting.",
         student:
           "Only a process can increment its own entry, so a crashed process’s entry stops growing. The others don’t wait for it, and it restarts with the clock on its disk.",
         expert:
@@ -71,7 +68,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "A lost card tells you nothing. But news can still reach you through another friend.",
+        five: "A lost card tells you nothing. News can go around a cut line through another friend, but it can’t get over a wall.",
         student:
           "A lost message doesn’t affect the receiver’s clock. Entries still spread through other processes, and new events on opposite sides of a partition are concurrent.",
         expert:
@@ -107,8 +104,9 @@ export const lab: LabGuide = {
     {
       done: "heal then rule merge-on-receive off",
       text: {
-        five: "Use “Heal all,” and then turn off “copy bigger numbers.” Which numbers still change?",
-        student: "Use “Heal all,” and then turn off merge on receive. Which entries still change?",
+        five: "Use “Heal all,” and then turn off “Copy bigger numbers.” Which numbers still change?",
+        student:
+          "Use “Heal all,” and then turn off “Merge on receive.” Which entries still change?",
       },
     },
   ],

@@ -80,6 +80,8 @@ export const scenario = lesson({
   childNames: {
     clock: "numbers",
     stored: "her card",
+    arrived: "just came",
+    "stamped too low": "numbers too small",
     "own + 1": "add one",
     "Conflict: keep both": "Keep both!",
     "Newer: replace": "Take the new one",

@@ -15,16 +15,16 @@ import {
   type World,
 } from "#sdk";
 import { invariantInfo, verdicts, type logEvents } from "./text.ts";
-import type { Dated, Letter } from "./machine.ts";
+import type { StampedEvent, Letter } from "./machine.ts";
 import { isLess, formatVector } from "./vector.ts";
 
 /** An event's causal history, stored as the latest event in it from each process. */
 type Past = Readonly<Record<NodeId, EventId>>;
-type Happened = Pick<TraceEvent, "id" | "time" | "message"> & { readonly node: NodeId };
+type Occurrence = Pick<TraceEvent, "id" | "time" | "message"> & { readonly node: NodeId };
 
 interface Order {
   /** The events to compare a new one with: recent ones, each process's latest, and sends still in flight. */
-  readonly recent: readonly (Dated & Happened)[];
+  readonly recent: readonly (StampedEvent & Occurrence)[];
   readonly last: Readonly<Record<NodeId, Past>>;
   /** The causal history of each message in flight. */
   readonly sent: ReadonlyMap<MessageId, Past>;
@@ -34,17 +34,15 @@ interface Order {
 
 const RECENT = 40;
 
-/**
- * Adds an event, or reports that its vector misorders it. For a receive, `sending` is the send's causal history.
- */
+/** Adds an event, or reports that its vector misorders it. For a receive, `sendPast` is the send's causal history. */
 function checkEvent(
   order: Order,
-  { event, vector }: Dated,
-  { id, node, time, message }: Happened,
+  { event, vector }: StampedEvent,
+  { id, node, time, message }: Occurrence,
   { packets }: World,
-  sending: Past = {},
+  sendPast: Past = {},
 ) {
-  const past = { ...join(order.last[node] ?? {}, sending), [node]: id };
+  const past = { ...join(order.last[node] ?? {}, sendPast), [node]: id };
   const now = { event, vector, id, node, time, message };
   for (const before of order.recent) {
     const precedes = (past[before.node] ?? 0) >= before.id;

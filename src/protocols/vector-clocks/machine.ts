@@ -24,16 +24,16 @@ import type { logEvents } from "./text.ts";
 import { next, zero, type Vector } from "./vector.ts";
 
 /** An event with its vector timestamp. The third event of p is named `p3`. */
-export interface Dated {
+export interface StampedEvent {
   readonly event: string;
   readonly vector: Vector;
 }
 
 /** A message, with its send event's timestamp and, if the processes share one, the shopping list. */
-export type Letter = Dated & { readonly type: "Letter"; readonly items?: readonly string[] };
+export type Letter = StampedEvent & { readonly type: "Letter"; readonly items?: readonly string[] };
 
 /** A receive event. `own` is the receiver's previous clock, and `stamp` is the message's timestamp. */
-export type Receipt = Dated & {
+export type Receipt = StampedEvent & {
   readonly from: NodeId;
   readonly own: Vector;
   readonly stamp: Vector;
@@ -48,7 +48,7 @@ export interface ProcessDisk {
   /** The number of messages sent. They go to the peers in rotation. */
   readonly letters: number;
   /** The last few events. */
-  readonly recent: readonly (Dated & { readonly kind: EventKind })[];
+  readonly recent: readonly (StampedEvent & { readonly kind: EventKind })[];
   /** The versions of the shopping list. More than one means a conflict. */
   readonly versions: readonly Version[];
 }
@@ -106,7 +106,7 @@ type ProcessNode = ProtocolNode<Letter, typeof logEvents, Process>;
 export const nextRecipient = ({ peers, letters }: Process) => peers[letters % peers.length]!;
 
 /** Advances the clock for a new event and returns that event. A receive event passes the message's `stamp`. */
-function advance(node: ProcessNode, kind: EventKind, stamp?: Vector): Dated {
+function advance(node: ProcessNode, kind: EventKind, stamp?: Vector): StampedEvent {
   const { id, recent } = node.context;
   const vector = next(id, node.context.vector, stamp);
   const event = `${id}${vector[id]}`;

@@ -1,22 +1,22 @@
 /** The text that this protocol shows to learners. */
 import { integerRange, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
-import { DURABLE_CLOCK, MERGE_ON_RECEIVE, type Dated, type Receipt } from "./machine.ts";
+import { DURABLE_CLOCK, MERGE_ON_RECEIVE, type StampedEvent, type Receipt } from "./machine.ts";
 import { formatItems, type Version } from "./shopping-list.ts";
 import { formatVector as print } from "./vector.ts";
 
 // Log events. The child's text follows the lesson's story about friends who mail postcards.
 
-const describeEvent = ({ event, vector }: Dated) =>
+const describeEvent = ({ event, vector }: StampedEvent) =>
   ({ label: `${event}: ${print(vector)}`, mark: `(${print(vector)})`, weight: "event" }) as const;
 
 export const logEvents = {
-  local: (node, { event, vector }: Dated) => ({
+  local: (node, { event, vector }: StampedEvent) => ({
     ...describeEvent({ event, vector }),
     eli5: `${node} does something at home. Now the numbers say ${print(vector)}.`,
     expert: `${node} has a local event at (${print(vector)}).`,
     source: "Mattern 1989",
   }),
-  sent: (node, { event, vector, to }: Dated & { readonly to: NodeId }) => ({
+  sent: (node, { event, vector, to }: StampedEvent & { readonly to: NodeId }) => ({
     ...describeEvent({ event, vector }),
     eli5: `${node} mails ${to} a card with the numbers ${print(vector)}.`,
     expert: `${node} sends a message to ${to} with timestamp (${print(vector)}).`,
@@ -47,7 +47,7 @@ export const logEvents = {
     source: "DeCandia et al. 2007, section 4.4",
     weight: "turn",
   }),
-  woke: (node, { vector }: Pick<Dated, "vector">) => ({
+  woke: (node, { vector }: Pick<StampedEvent, "vector">) => ({
     eli5: `${node} wakes up with the numbers ${print(vector)}.`,
     expert: `${node} restarts from disk with VC = (${print(vector)}).`,
     source: "Fidge 1988 considers no failures",

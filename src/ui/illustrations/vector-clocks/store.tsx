@@ -109,10 +109,8 @@ function Shop(props: Props) {
   const choice = facts.hasVersions ? (latest ?? coming) : null;
   const lacks = lacksOf(props);
   const { you, actionOn } = useEnvironment();
-  // A learner who can cut links is trying to cause a conflict, so a full cart is nothing to celebrate.
-  const canCut = facts.roommates
-    .slice(1)
-    .some(({ id }) => actionOn({ type: "link", from: who.id, to: id }));
+  // The exercise starts with a full cart, which is nothing to celebrate yet.
+  const isExercise = Boolean(actionOn({ type: "node", id: who.id }));
   const stripe = width / STRIPES;
   // A strip has no homes, so the friend who crashes appears in place of the shelves.
   const watched = isStrip && facts.roommates.find(({ isWatched }) => isWatched);
@@ -149,7 +147,7 @@ function Shop(props: Props) {
           />
         </At>
       )}
-      {!isSorting && !canCut && hasEverything(props, you !== null) && (
+      {!isSorting && !isExercise && hasEverything(props, you !== null) && (
         <At x={isLarge ? cart + 10 : 88} y={isLarge ? 36 : 30}>
           <Chip text="Party time!" hue="good" look="solid" size={isLarge ? 18 : 13} />
           {isLarge && who.versions.length === 1 && (

@@ -1,6 +1,15 @@
 /** A roommate, and their copies of the list. */
 import type { Roommate } from "../../../../protocols/vector-clocks/store.ts";
-import { At, Chip, Explained, Mark, Person, Text, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  Clickable,
+  Explained,
+  Mark,
+  Person,
+  Text,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { List } from "./Groceries.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 import { hueFor, signOf, Stamp } from "./Vectors.tsx";
@@ -53,7 +62,15 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const name = isDown ? (isForChild ? "asleep" : "crashed") : you === id ? "You" : id;
   return (
     <>
-      <Person id={id} size={size} shirt={isDown ? "gray" : hueFor(id)} mood={mood} />
+      <Clickable
+        subject={{ type: "node", id }}
+        x={-size / 2}
+        y={-size / 2}
+        width={size}
+        height={size}
+      >
+        <Person id={id} size={size} shirt={isDown ? "gray" : hueFor(id)} mood={mood} />
+      </Clickable>
       <Chip
         y={size / 2 + 4}
         text={name}
