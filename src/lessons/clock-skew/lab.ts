@@ -1,10 +1,44 @@
 import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
+/** These are true with or without the hybrid clock. */
+const FAULTS: LabGuide["explanations"] = [
+  {
+    down: "replica",
+    text: {
+      five: "A sleeping animal can’t answer anyone. The others don’t wait, and they keep sending their newest note until it gets through.",
+      student:
+        "Each replica answers on its own, so a crash affects only the requests sent to that replica. The others resend their latest write until it’s acknowledged.",
+      expert:
+        "Clients don’t fail over. A hybrid clock is saved to disk before each send, so a restart can’t make it go back.",
+    },
+  },
+  {
+    cut: ["replica", "replica"],
+    text: {
+      five: "Animals who can’t reach each other keep changing their own signs. When their notes get through, the one with the latest time wins.",
+      student:
+        "Replicas accept writes without contacting each other. When they reconnect, the highest timestamp wins, and no clock can tell which of two [concurrent](term:concurrent) writes should survive.",
+      expert:
+        "Writes on opposite sides of a partition are [concurrent](term:concurrent), so dropping one of them violates no guarantee. Keeping both would take version vectors.",
+    },
+  },
+  {
+    cut: ["client", "replica"],
+    text: {
+      five: "A kid who can’t reach an animal keeps calling, and then gives up. The animals can still send each other notes.",
+      student:
+        "A client doesn’t switch replicas in the middle of a request, so a request on a cut link times out. The replicas can still update each other.",
+      expert:
+        "Clients retry at the same replica until they time out. A write whose reply was lost still replicates.",
+    },
+  },
+];
+
 export const lab: LabGuide = {
   about: {
     five: "Each animal has a sign that says where to meet. They write the time on every note, and the latest time wins. But clocks can be wrong!",
     student:
-      "The replicas store one value, and the write with the highest timestamp wins (the tags round it off). [Clock skew](term:clock-skew) can make an older write look newer.",
+      "Each replica stores a copy of a TV’s price, and the write with the highest timestamp wins. [Clock skew](term:clock-skew) can make an older write look newer.",
     expert:
       "The replicas hold a last-write-wins register and replicate asynchronously. Timestamps come from wall clocks or hybrid logical clocks, and you control the [clock skew](term:clock-skew).",
   },
@@ -28,36 +62,7 @@ export const lab: LabGuide = {
     },
   ],
   explanations: [
-    {
-      down: "replica",
-      text: {
-        five: "A sleeping animal can’t answer anyone. The others don’t wait, and they keep sending their newest note until it gets through.",
-        student:
-          "Each replica answers on its own, so a crash affects only the requests sent to that replica. The others resend their latest write until it’s acknowledged.",
-        expert:
-          "Clients don’t fail over. A hybrid clock is saved to disk before each send, so a restart can’t make it go back.",
-      },
-    },
-    {
-      cut: ["replica", "replica"],
-      text: {
-        five: "Animals who can’t reach each other keep changing their own signs. When their notes get through, the one with the latest time wins.",
-        student:
-          "Replicas accept writes without contacting each other. When they reconnect, the highest timestamp wins, and no clock can tell which of two [concurrent](term:concurrent) writes should survive.",
-        expert:
-          "Writes on opposite sides of a partition are [concurrent](term:concurrent), so dropping one of them violates no guarantee. Keeping both would take version vectors.",
-      },
-    },
-    {
-      cut: ["client", "replica"],
-      text: {
-        five: "A kid who can’t reach an animal keeps calling, and then gives up. The animals can still send each other notes.",
-        student:
-          "A client doesn’t switch replicas in the middle of a request, so a request on a cut link times out. The replicas can still update each other.",
-        expert:
-          "Clients retry at the same replica until they time out. A write whose reply was lost still replicates.",
-      },
-    },
+    ...FAULTS.flatMap((fault) => [{ ...fault, settings: { "hybrid-clock": "off" } }, fault]),
     {
       settings: { "hybrid-clock": "off" },
       metric: { id: "clocks-wrong", atMost: 0 },
@@ -111,7 +116,7 @@ export const lab: LabGuide = {
     {
       done: "rule hybrid-clock off",
       text: {
-        five: "Turn off “count up from notes” while Owl’s clock is fast. Whose notes disappear?",
+        five: "Turn off “Count up from notes” while Owl’s clock is fast. Whose notes disappear?",
         student:
           "Turn off the hybrid clock while A’s clock is ahead, and watch newer writes lose to older ones.",
       },
@@ -119,7 +124,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around Owl and Mia. Do all the signs still say the same thing?",
+        five: "Draw a wall around Owl and Mia. Do all the signs still say the same thing?",
         student:
           "Draw a line that separates Alice and replica A from the rest. Do the replicas still agree?",
       },
@@ -127,7 +132,7 @@ export const lab: LabGuide = {
     {
       done: "heal",
       text: {
-        five: "Use “Heal all.” Which note stays on the signs?",
+        five: "Use “Heal all.” Which plan stays on the signs?",
         student: "Use “Heal all.” Which side’s write survives?",
       },
     },

@@ -34,7 +34,8 @@ import * as invariants from "../../protocols/hybrid-logical-clocks/invariants.ts
 import { replicaNode } from "../../protocols/hybrid-logical-clocks/machine.ts";
 import { writeOf } from "../../protocols/hybrid-logical-clocks/messages.ts";
 import * as metrics from "../../protocols/hybrid-logical-clocks/metrics.ts";
-import { type ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
+import type { ReplicaConfig } from "../../protocols/hybrid-logical-clocks/state.ts";
+import { PLACES } from "../../protocols/hybrid-logical-clocks/prices.ts";
 import { readings } from "../../protocols/hybrid-logical-clocks/readings.ts";
 import { roundTrip } from "../../protocols/hybrid-logical-clocks/round-trip.ts";
 import { streets } from "../../protocols/hybrid-logical-clocks/street.ts";
@@ -71,7 +72,10 @@ const nodesOf = (replicas: readonly NodeId[], skew: Micros): readonly NodeSpec[]
     (spec) => (spec.id === "n1" ? { ...spec, clockOffset: skew } : spec),
   ),
   ...Object.entries(HOMES).map(([id, home]) => ({
-    ...{ id, kind: "client", behavior: clientNode, config: clientAt(home, replicas) },
+    id,
+    kind: "client",
+    behavior: clientNode,
+    config: clientAt(home, replicas),
   })),
 ];
 
@@ -121,7 +125,7 @@ function blockedBy(world: World, id: NodeId): string | null {
 
 /** The child’s story has places instead of prices. A key with a space also matches inside a longer text. */
 const CHILD_PLACES = Object.fromEntries(
-  Object.entries({ $5: "Park", $800: "Zoo", $700: "Pool" }).flatMap(([price, place]) => [
+  Object.entries(PLACES).flatMap(([price, place]) => [
     [price, place],
     [` ${price}`, ` ${place}`],
     ...["at", "lost", "·"].map((word) => [`${price} ${word}`, `${place} ${word}`]),
@@ -151,6 +155,10 @@ export const scenario = lesson({
     timestamp: "note says",
     "Which price wins?": "Where will they play?",
     write: "plan",
+    writes: "plans",
+    "newer writes lost": "new plans lost",
+    dropped: "lost",
+    Read: "It says",
     Write: "Pick",
     Saving: "I pick",
     Saved: "Okay",

@@ -24,6 +24,7 @@ import {
 } from "#sdk";
 import { later, type HLC } from "./clock.ts";
 import { writeOf, type Reply, type StoreMessage } from "./messages.ts";
+import { automaticPrice } from "./prices.ts";
 import type { logEvents } from "./text.ts";
 import { CLIENT_STAMP } from "./state.ts";
 
@@ -108,8 +109,7 @@ const startQueued = action((node) => {
 const startRandom = action((node) => {
   const { config, op, id } = node.context;
   const operation = nextDataOperation({ type: "data", ...config }, node.random, op + 1, id);
-  // Each write of the clients c1, c2, and c3 has its own price, which is above those in the lesson's scripts.
-  const value = `$${900 + 3 * op + Number(id.slice(1))}`;
+  const value = automaticPrice(id, op);
   start(node, operation.f === "write" ? { ...operation, value } : operation);
 });
 const queueCommand = action((node, command: ManualRequest) =>

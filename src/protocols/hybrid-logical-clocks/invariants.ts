@@ -35,11 +35,11 @@ export const noLostUpdate = defineInvariant<Knowledge>({
     const { later, earlier, node, event } = loss;
     const [by, op] = later.split(" ") as [string, string];
     const [other, otherOp] = earlier.split(" ") as [string, string];
-    const acknowledgement = knowledge.acknowledged.get(later) ?? 0;
+    const acknowledgment = knowledge.acknowledged.get(later) ?? 0;
     return violated({
       ...verdicts.lostUpdate(by, other, node, op, otherOp),
       nodes: [...new Set([by, other, node])],
-      events: [event, acknowledgement].toSorted((a, b) => a - b),
+      events: [event, acknowledgment].toSorted((a, b) => a - b),
     });
   },
 });
@@ -110,7 +110,7 @@ type Check = (
 ) => Violation | null;
 
 /** Defines an invariant about every event's timestamp. It's checked only while the hybrid clock is on. */
-function ofTimestamps(info: InvariantInfo, check: Check) {
+function timestampInvariant(info: InvariantInfo, check: Check) {
   const monitor = defineInvariant<Clocks>({
     ...info,
     start: () => ({ last: new Map(), wrong: 0 }),
@@ -126,7 +126,7 @@ function ofTimestamps(info: InvariantInfo, check: Check) {
       const time = physicalTime(world.time);
       const wrong = Math.max(state.wrong, Math.abs(pt - time));
       for (const event of events) {
-        const before = beforeOf(event, last);
+        const before = predecessorsOf(event, last);
         const broken = isChecked(event, world) && check(event, { before, pt, time, wrong });
         if (broken) return broken;
         last.set(event.node, { at: event.at, event: event.event });
@@ -144,7 +144,7 @@ function isChecked({ fresh }: StampedEvent, { settings }: World): boolean {
 }
 
 /** Returns an event's immediate predecessors. A replica's first event follows its initial clock. */
-function beforeOf({ node, message }: StampedEvent, last: Clocks["last"]): readonly Stamp[] {
+function predecessorsOf({ node, message }: StampedEvent, last: Clocks["last"]): readonly Stamp[] {
   return [
     last.get(node) ?? { at: START, event: 0 },
     ...(message ? [{ at: message.at, event: message.sending }] : []),
@@ -159,22 +159,25 @@ function proof({ node, event, message }: StampedEvent, other?: Stamp) {
 }
 
 /** Theorem 1: if e happened before f, then (l.e, c.e) < (l.f, c.f). Checking immediate predecessors is enough. */
-export const clockCondition = ofTimestamps(invariantInfo.clockCondition, (event, { before }) => {
-  const cause = before.find(({ at }) => compare(at, event.at) >= 0);
-  if (!cause) return null;
-  const [first, then] = [formatHLC(cause.at), formatHLC(event.at)];
-  return violated({
-    ...verdicts.stampedBeforeCause(event.node, then, first),
-    ...proof(event, cause),
-  });
-});
+export const clockCondition = timestampInvariant(
+  invariantInfo.clockCondition,
+  (event, { before }) => {
+    const cause = before.find(({ at }) => compare(at, event.at) >= 0);
+    if (!cause) return null;
+    const [first, then] = [formatHLC(cause.at), formatHLC(event.at)];
+    return violated({
+      ...verdicts.stampedBeforeCause(event.node, then, first),
+      ...proof(event, cause),
+    });
+  },
+);
 
 /**
  * Theorems 2 and 3: pt ≤ l, and l is a reading of some clock at this or an earlier event. If no clock is ever off by
  * more than ε, neither is l. Corollary 1 (l − pt ≤ ε) isn't checked, because setting a clock back breaks its
  * assumption that no event's clock is more than ε behind that of an earlier event.
  */
-export const boundedL = ofTimestamps(
+export const boundedL = timestampInvariant(
   invariantInfo.boundedL,
   (event, { before, pt, time, wrong }) => {
     const { l } = event.at;
@@ -188,7 +191,7 @@ export const boundedL = ofTimestamps(
 );
 
 /** Theorem 4 and Corollary 2: c.f = k only after a causal chain of k events with the same l. */
-export const boundedC = ofTimestamps(invariantInfo.boundedC, (event, { before }) => {
+export const boundedC = timestampInvariant(invariantInfo.boundedC, (event, { before }) => {
   const { l, c } = event.at;
   if (c === 0 || before.some(({ at }) => at.l === l && at.c === c - 1)) return null;
   return violated({ ...verdicts.counterFromNowhere(event.node, c, l), ...proof(event) });

@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, Micros, NodeId } from "#sdk";
+import { listOf, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { compare, formatHLC, formatTime, type HLC, type Leader } from "./clock.ts";
+import { placeOf } from "./prices.ts";
 
 // Log events. In the child's version, animals write a meeting place and a time on their signs.
 
@@ -50,7 +51,7 @@ export const logEvents = {
       at === null ? "a message without a timestamp from" : `${formatHLC(at)} from`;
     return {
       label: now,
-      eli5: toChild(node, receipt),
+      eli5: describeReceiptForChild(node, receipt),
       expert: `${node} receives ${description} ${from} at pt = ${clock}, and its hybrid clock moves from ${formatHLC(own)} to ${now}.`,
       source: FIGURE,
       weight: "detail",
@@ -64,13 +65,13 @@ export const logEvents = {
   }),
   written: (node, { value, client, stamp }: Compared) => ({
     label: `writes ${value}`,
-    eli5: `${client} picks “${value}.” ${node} puts it on the sign with the time ${formatHLC(stamp)} and tells the others.`,
+    eli5: `${client} picks “${placeOf(value)}.” ${node} puts it on the sign with the time ${formatHLC(stamp)} and tells the others.`,
     expert: `${node} stamps ${client}’s write of ${value} with ${formatHLC(stamp)}, acknowledges it, and replicates it.`,
     source: LWW,
   }),
   overruled: (node, { value, client, stamp, other }: Overruled) => ({
     label: `drops ${value}`,
-    eli5: `${node} tells ${client} “Okay!” but keeps “${other.value}” on the sign, because its time looks later than the time on “${value}.”`,
+    eli5: `${node} tells ${client} “Okay!” but keeps “${placeOf(other.value)}” on the sign, because its time looks later than the time on “${placeOf(value)}.”`,
     expert: `${node} acknowledges ${client}’s write of ${value} but discards it, because ${formatHLC(stamp)} is lower than the ${formatHLC(other.stamp)} on ${other.value}.`,
     source: LWW,
     weight: "turn",
@@ -79,16 +80,16 @@ export const logEvents = {
     label: `takes ${value}`,
     ...(other === undefined
       ? {
-          eli5: `${node} gets a note that says “${value}” and puts it on the empty sign.`,
+          eli5: `${node} gets a note that says “${placeOf(value)}” and puts it on the empty sign.`,
           expert: `${node} stores its first value, ${value}, with timestamp ${formatHLC(stamp)}.`,
         }
       : compare(stamp, other.stamp) === 0
         ? {
-            eli5: `“${value}” and “${other.value}” have the same time. ${by} wins ties with ${other.by}, so ${node} switches to “${value}.”`,
+            eli5: `“${placeOf(value)}” and “${placeOf(other.value)}” have the same time. ${by} wins ties with ${other.by}, so ${node} switches to “${placeOf(value)}.”`,
             expert: `${node} replaces ${other.value} with ${value}. Both have timestamp ${formatHLC(stamp)}, and ${by} wins the tie with ${other.by}.`,
           }
         : {
-            eli5: `“${value}” has a later time than “${other.value},” so ${node} changes the sign.`,
+            eli5: `“${placeOf(value)}” has a later time than “${placeOf(other.value)},” so ${node} changes the sign.`,
             expert: `${node} replaces ${other.value} (${formatHLC(other.stamp)}) with ${value} (${formatHLC(stamp)}).`,
           }),
     source: LWW,
@@ -97,19 +98,19 @@ export const logEvents = {
     label: `keeps ${other.value}`,
     ...(compare(stamp, other.stamp) === 0
       ? {
-          eli5: `“${value}” and “${other.value}” have the same time. ${other.by} wins ties with ${by}, so ${node} keeps “${other.value}.”`,
+          eli5: `“${placeOf(value)}” and “${placeOf(other.value)}” have the same time. ${other.by} wins ties with ${by}, so ${node} keeps “${placeOf(other.value)}.”`,
           expert: `${node} keeps ${other.value} instead of ${value}. Both have timestamp ${formatHLC(stamp)}, and ${other.by} wins the tie with ${by}.`,
         }
       : {
-          eli5: `${node} gets a note that says “${value},” but “${other.value}” has a later time, so it stays.`,
+          eli5: `${node} gets a note that says “${placeOf(value)},” but “${placeOf(other.value)}” has a later time, so it stays.`,
           expert: `${node} keeps ${other.value} (${formatHLC(other.stamp)}) and discards ${value} (${formatHLC(stamp)}).`,
         }),
     source: LWW,
   }),
   "sent-again": (node, { to }: { readonly to: readonly NodeId[] }) => ({
     label: "resends",
-    eli5: `${node} hasn’t heard back from ${to.join(", ")} and sends the note again.`,
-    expert: `${node} resends its version to ${to.join(", ")}. The write keeps its original timestamp.`,
+    eli5: `${node} hasn’t heard back from ${listOf(to)} and sends the note again.`,
+    expert: `${node} resends its version to ${listOf(to)}. The write keeps its original timestamp.`,
     source: "Demers et al. 1987, direct mail with retries",
     weight: "detail",
   }),
@@ -146,7 +147,7 @@ export const logEvents = {
   }),
 } satisfies LogEvents;
 
-function toChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string {
+function describeReceiptForChild(node: NodeId, { from, at, pt, leader, l, c }: Receipt): string {
   const [clock, now] = [formatTime(pt), formatHLC({ l, c })];
   switch (leader) {
     case "physical":
@@ -178,13 +179,13 @@ export const invariantInfo = {
   boundedL: {
     id: "bounded-l",
     title: "Timestamps are as accurate as the clocks",
-    eli5: "The time on a note is never behind the writer’s clock, and never more wrong than the worst clock.",
+    eli5: "A note’s time is never more wrong than the worst clock.",
     source: "Kulkarni et al. 2014, Theorems 2 and 3",
   },
   boundedC: {
     id: "bounded-c",
     title: "The counter (#) doesn’t run away",
-    eli5: "The extra number counts up one at a time, and it starts over when the time moves forward.",
+    eli5: "The animals count by ones and never skip a number.",
     source: "Kulkarni et al. 2014, Theorem 4, Corollary 2",
   },
 };
