@@ -2,7 +2,7 @@ import { SECOND, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "You and your friends want to storm a snow fort. The captain calls everyone to say “Attack!” or “Go home!” But somebody might be fibbing.",
+    five: "Some friends want to storm a snow fort. The captain calls everyone to say “Attack!” or “Go home!” But somebody might be fibbing.",
     student:
       "The commander orders the lieutenants to attack or retreat. Any general could be a [traitor](term:traitor), but the loyal lieutenants still need to act together and obey a loyal commander.",
     expert:
@@ -39,7 +39,7 @@ export const lab: LabGuide = {
     {
       settings: { messages: "signed" },
       text: {
-        five: "The captain signs her notes, and no one can copy her handwriting. If you get no note, or two different ones, you go home.",
+        five: "The captain signs her notes with a gold stamp that no one can copy. A friend who gets no note, or two different ones, goes home.",
         student:
           "The lieutenants pass on the commander’s signed orders and discard forgeries. One that ends up with no order, or two different ones, retreats.",
         expert:
@@ -49,7 +49,7 @@ export const lab: LabGuide = {
     {
       down: "commander",
       text: {
-        five: "If the captain doesn’t call, you act as if you heard “Go home.”",
+        five: "If the captain doesn’t call, the friends act as if they heard “Go home.”",
         student:
           "Rounds have deadlines, so the lieutenants notice when an order is missing. They treat a missing order as “retreat.”",
         expert:
@@ -79,9 +79,9 @@ export const lab: LabGuide = {
     {
       down: "lieutenant",
       text: {
-        five: "A sleeping friend counts the same as a fibber. When that friend doesn’t call, the others write down “Go home.”",
+        five: "A sleeping friend counts the same as a fibber. When that friend doesn’t call, the others write down “Go home.” Too many sleepers can spoil the plan.",
         student:
-          "A crashed lieutenant counts as a traitor that says nothing. The others record “retreat” for each report that it fails to send.",
+          "A crashed lieutenant counts as a traitor that says nothing. The others record “retreat” for each missing report, so too many crashes can outvote a loyal commander’s “attack.”",
         expert:
           "A crash is a special case of a Byzantine fault, and it uses up one of the m faults that OM(m) tolerates. The default value replaces every message that the crashed lieutenant should have sent.",
       },
@@ -90,7 +90,7 @@ export const lab: LabGuide = {
       settings: { m: "1" },
       metric: { id: "traitors", atLeast: 2 },
       text: {
-        five: "Calling each other once is only enough for one fibber. Two fibbers can team up and trick you.",
+        five: "Calling each other once is only enough for one fibber. Two fibbers can team up and trick the others.",
         student:
           "One round of reports tolerates only one traitor. Two can tip the vote, and stopping them takes seven generals and m = 2.",
         expert:
@@ -110,7 +110,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "With four or more friends, you call each other and ask, “What did the captain tell you?” Then you do what most of the calls said.",
+        five: "With four or more kids, the friends call each other and ask, “What did the captain tell you?” Then they pick the plan they heard the most.",
         student:
           "In [OM(m)](term:om-m), the lieutenants relay what they heard for m rounds and follow the majority. Tolerating m traitors takes more than 3m generals, so four generals can handle only one.",
         expert:

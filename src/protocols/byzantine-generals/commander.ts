@@ -30,7 +30,7 @@ function startCommander({ id, members, config, settings }: Boot): CommanderConte
 }
 
 /** Returns the plan that the `order` parameter selects, or a random one. */
-function choice({ parameters }: CommanderContext, { random }: Pick<NodeEvent, "random">): Plan {
+function choosePlan({ parameters }: CommanderContext, { random }: Pick<NodeEvent, "random">): Plan {
   const requested = parameters["order"];
   if (requested === "attack" || requested === "retreat") return requested;
   return happens(random, 0.5) ? "attack" : "retreat";
@@ -41,7 +41,7 @@ const { machine, action } = protocol<GeneralsMessage, typeof logEvents, Commande
   guards: {
     "not due yet": ({ schedule, number }, { now }: NodeEvent) =>
       !isNewOrderDue(schedule, number, now),
-    "chooses to attack": (commander, event: NodeEvent) => choice(commander, event) === "attack",
+    "chooses to attack": (commander, event: NodeEvent) => choosePlan(commander, event) === "attack",
   },
   delays: { nextOrder: ({ schedule }, _, { now }) => untilNextOrder(schedule, now) },
 });
@@ -51,7 +51,7 @@ const wait = action((node) => node.restartTimer("nextOrder"));
 const giveOrder = action((node) => {
   const { schedule, lieutenants } = node.context;
   const number = nearestNumber(schedule, node.now);
-  const plan = choice(node.context, node);
+  const plan = choosePlan(node.context, node);
   node.assign({ number, orders: plan });
   node.log("ordered", { number, plan, lieutenants: lieutenants.length });
   const signature = usesSignatures(node.context) && { signed: plan };

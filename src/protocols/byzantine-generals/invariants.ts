@@ -17,7 +17,7 @@ import {
 } from "#sdk";
 import { invariantInfo, verdicts } from "./text.ts";
 import {
-  BEFORE_THE_FIRST,
+  INITIAL_OUTCOME,
   loyalDecisions,
   advanceOutcome,
   resultOf,
@@ -41,7 +41,7 @@ function invariant({
 }): Monitor {
   const monitor = defineMonitor<{ readonly outcome: OrderOutcome; readonly result: CheckResult }>({
     ...info,
-    start: () => ({ outcome: BEFORE_THE_FIRST, result: HOLDS }),
+    start: () => ({ outcome: INITIAL_OUTCOME, result: HOLDS }),
     step(state, step, world) {
       if (state.result.verdict === "violated") return state;
       const { outcome, ended } = advanceOutcome(state.outcome, step, world);

@@ -14,7 +14,7 @@ import { depthOf } from "./lieutenant-state.ts";
 import type { GeneralsMessage } from "./messages.ts";
 import { lieutenants } from "./selectors.ts";
 import type { logEvents } from "./text.ts";
-import { BEFORE_THE_FIRST, advanceOutcome, type OrderOutcome } from "./order-outcome.ts";
+import { INITIAL_OUTCOME, advanceOutcome, type OrderOutcome } from "./order-outcome.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents, GeneralsMessage>();
 
@@ -51,7 +51,7 @@ function silenceIn(world: World): string | null {
 /** Counts the latest order's messages, and computes how many OM(m) sends if no general is silent. */
 export const messagesPerOrder = defineMetric<Cost>({
   id: "messages",
-  start: () => ({ outcome: BEFORE_THE_FIRST, sent: 0, fault: null, last: null }),
+  start: () => ({ outcome: INITIAL_OUTCOME, sent: 0, fault: null, last: null }),
   step(state, step, world) {
     const { outcome, ended } = advanceOutcome(state.outcome, step, world);
     const fault =
@@ -99,7 +99,7 @@ interface Obedience {
 export const obedience = defineMetric<Obedience>({
   id: "obedience",
   current: true,
-  start: () => ({ outcome: BEFORE_THE_FIRST, split: 0, disobeyed: 0 }),
+  start: () => ({ outcome: INITIAL_OUTCOME, split: 0, disobeyed: 0 }),
   step(state, step, world) {
     const { outcome } = advanceOutcome(state.outcome, step, world);
     if (outcome === state.outcome) return state;

@@ -7,6 +7,7 @@
  */
 import {
   HOLDS,
+  listOf,
   offsetOf,
   TRUE_RATE,
   notChecked,
@@ -47,7 +48,7 @@ export interface OrderOutcome {
   readonly over: boolean;
 }
 
-export const BEFORE_THE_FIRST: OrderOutcome = {
+export const INITIAL_OUTCOME: OrderOutcome = {
   number: 0,
   depth: 0,
   disloyal: [],
@@ -71,7 +72,7 @@ export function advanceOutcome(before: OrderOutcome, step: StepView, world: Worl
   let ended: OrderOutcome | null = null;
   if (number > outcome.number) {
     if (!outcome.over) ended = { ...withDisloyal(outcome, undecided(outcome, world)), over: true };
-    outcome = { ...BEFORE_THE_FIRST, number, disloyal: outcome.next, over: false };
+    outcome = { ...INITIAL_OUTCOME, number, disloyal: outcome.next, over: false };
   }
   if (outcome.number === 0) {
     // If the user fires a timer before the first order, that order can begin too early.
@@ -247,7 +248,7 @@ export function resultOf(
   const algorithm = usesSignatures(world.settings) ? "SM" : "OM";
   if (evidence === null)
     return isIncomplete
-      ? notChecked(`${algorithm}(${depth}) doesn’t tolerate faults in ${disloyal.join(", ")}`)
+      ? notChecked(`${algorithm}(${depth}) doesn’t tolerate faults in ${listOf(disloyal)}`)
       : HOLDS;
   const { nodes, events, eli5, expert } = evidence;
   if (disloyal.length <= depth) return { verdict: "violated", nodes, events, eli5, expert };
@@ -256,6 +257,6 @@ export function resultOf(
     guaranteed: false,
     nodes,
     events,
-    ...verdicts.tooManyTraitors(eli5, disloyal.join(", "), depth, expert, number, algorithm),
+    ...verdicts.tooManyTraitors(eli5, listOf(disloyal), depth, expert, number, algorithm),
   };
 }

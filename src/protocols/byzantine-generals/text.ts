@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { plural, type LogEvents, type NodeId } from "#sdk";
+import { listOf, plural, type LogEvents, type NodeId } from "#sdk";
 import type { Plan } from "./messages.ts";
 
 // The child's versions describe a captain and friends who plan to storm a snow fort.
@@ -63,8 +63,8 @@ export const logEvents = {
   }),
   absent: (n, { number, round, who }: Absent) => ({
     label: "hears nothing",
-    eli5: `${n} didn’t get a call from ${who.join(", ")}. That counts as “go home.”`,
-    expert: `${n} ends round ${round} of order ${number} with nothing from ${who.join(", ")}, which counts as “retreat.”`,
+    eli5: `${n} didn’t get a call from ${listOf(who, "or")}. That counts as “go home.”`,
+    expert: `${n} ends round ${round} of order ${number} with nothing from ${listOf(who, "or")}, which counts as “retreat.”`,
     source: `${PAPER} §3, A3; §6`,
   }),
   "passed-on": (n, { round, depth, messages, plan }: PassedOn) => ({
@@ -97,7 +97,7 @@ export const logEvents = {
   }),
   forged: (n, { from, plan }: Heard) => ({
     label: "rejects a forgery",
-    eli5: `${n} throws away the note from ${from}. That isn’t the captain’s handwriting!`,
+    eli5: `${n} throws away the note from ${from}. That isn’t the captain’s gold stamp!`,
     expert: `${n} rejects “${plan}” from ${from}, because the commander’s signature doesn’t match.`,
     source: `${PAPER} §4, A4`,
     weight: "turn",
