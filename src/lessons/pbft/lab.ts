@@ -23,7 +23,7 @@ export const lab: LabGuide = {
       atLeast: 1,
       outcome: "degraded",
       headline: {
-        five: "Too many friends are asleep or fibbing",
+        five: "Too many animals are asleep or fibbing",
         student: "More replicas are faulty than PBFT tolerates",
       },
     },
@@ -32,7 +32,7 @@ export const lab: LabGuide = {
     {
       settings: { "matching-replies": "off" },
       text: {
-        five: "You believe the first friend who answers. If that friend is fibbing, you’ve been fooled.",
+        five: "The kids believe the first animal who answers. If that animal is fibbing, they get fooled.",
         student:
           "Clients accept the first response without comparing it to any others. One Byzantine replica that responds quickly can give them a false result.",
         expert:
@@ -52,7 +52,7 @@ export const lab: LabGuide = {
     {
       metric: { id: "excess-faults", atLeast: 1 },
       text: {
-        five: "Four friends can handle one sleeper or one fibber, but not two. Too many sleepers make you wait, and too many fibbers can fool you.",
+        five: "Four animals can handle one sleeper or one fibber, but not two. Too many sleepers make the kids wait, and too many fibbers can fool them.",
         student:
           "Four replicas tolerate one fault, and seven tolerate two. Beyond that, crashes can leave too few for a [quorum](term:byzantine-quorum), and liars can back each other up.",
         expert:
@@ -62,7 +62,7 @@ export const lab: LabGuide = {
     {
       down: "replica",
       text: {
-        five: "A sleeping friend counts the same as a fibber. If the caller falls asleep, the others wait a bit and try the next caller.",
+        five: "A sleeping animal counts the same as a fibber. If the caller falls asleep, the others wait a bit and try the next caller.",
         student:
           "A crashed replica counts as one of the f faults that PBFT tolerates. If the primary is down, the backups time out and try to move to the next [view](term:pbft-view), which has another primary.",
         expert:
@@ -72,7 +72,7 @@ export const lab: LabGuide = {
     {
       cut: ["replica", "replica"],
       text: {
-        five: "The friends can only go on if most of them can hear each other. Half of them isn’t enough.",
+        five: "The animals can only go on if most of them can hear each other. Half of them isn’t enough.",
         student:
           "PBFT makes progress with a [quorum](term:byzantine-quorum) of connected replicas, such as three of four or five of seven. A backup that waits too long asks for a new primary, and it stops voting until the view changes, even if its links heal.",
         expert:
@@ -82,7 +82,7 @@ export const lab: LabGuide = {
     {
       metric: { id: "liars", atLeast: 1 },
       text: {
-        five: "A fibber can say anything, but the honest friends won’t back it up. You only believe what enough friends tell you.",
+        five: "A fibber can say anything, but the honest animals won’t back it up. The kids wait for answers that match.",
         student:
           "A lie counts only if enough replicas repeat it, and the honest ones won’t. If a lying primary holds up requests, the backups replace it.",
         expert:
@@ -92,7 +92,7 @@ export const lab: LabGuide = {
     {
       cut: ["client", "replica"],
       text: {
-        five: "You don’t have to hear from every friend. You just need enough answers that match.",
+        five: "The kids don’t have to hear from every animal. They just need enough answers that match.",
         student:
           "A client that gets no result resends its request to every replica. It needs f + 1 matching responses, so with four replicas, two working links are enough.",
         expert:
@@ -101,7 +101,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "You don’t trust any one friend. You wait until more friends agree than could possibly be fibbing.",
+        five: "The animals check with each other before they use ink. Any one of them could be fibbing, so the kids wait for answers that match.",
         student:
           "The primary orders each request, and the replicas compare what it told them. A client waits for f + 1 matching responses, so with at most f faulty replicas, one comes from a correct replica.",
         expert:
@@ -128,7 +128,7 @@ export const lab: LabGuide = {
     {
       done: "rule matching-replies off then set workload",
       text: {
-        five: "Turn off “double-checking” while Duck is fibbing, and turn up the traffic. What happens when the fibber answers first?",
+        five: "Turn off “matching answers” while Duck is fibbing, and turn up the traffic. What happens when the fibber answers first?",
         student:
           "Turn off “matching replies” while D is lying, and then turn up the traffic. What happens when D answers a read first?",
       },

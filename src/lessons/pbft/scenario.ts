@@ -51,7 +51,7 @@ function variant(choices: Choices) {
   const clients = Array.from({ length: Number(choices["clients"]) }, (_, i) => `c${i + 1}`);
   const group = { replicas };
   const perSide = Math.ceil(clients.length / 2);
-  const besides = clients.map((id, i) => {
+  const clientPositions = clients.map((id, i) => {
     const y = 0.08 + (0.76 * (Math.floor(i / 2) + 0.5)) / perSide;
     return [id, { x: i % 2 === 0 ? 0.07 : 0.93, y }] as const;
   });
@@ -62,7 +62,7 @@ function variant(choices: Choices) {
     ],
     layout: {
       ...circleLayout(replicas, { rx: 0.27, ry: 0.34, offset: -0.5 }),
-      ...Object.fromEntries(besides),
+      ...Object.fromEntries(clientPositions),
     },
     monitors: [
       agreement(group),
@@ -149,12 +149,13 @@ export const scenario = lesson({
     Replies: "Answers",
     faulty: "fibber",
     "the reverse": "a fib",
-    "matching replies": "double-checking",
+    "matching replies": "matching answers",
     v0: "1st",
     v1: "2nd",
     "its replies": "the answer",
     "Byzantine node": "Fibber",
-    "Matching replies": "Double-checking",
+    "Matching replies": "Matching answers",
+    proof: "ticket",
   },
   legend: [],
   presets: definePresets(presetTexts, {

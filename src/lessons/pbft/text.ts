@@ -21,7 +21,7 @@ export const rules: readonly Rule[] = [
   {
     id: COMMIT_QUORUM,
     label: "commit quorum",
-    eli5: "Write in ink only when enough friends have it in pencil. Then the next caller is sure to find out.",
+    eli5: "Write in ink only when enough animals have a ticket. Then the next caller is sure to find out.",
     expert:
       "A request is executed only with 2f + 1 matching commits. Without this rule, a replica can execute a request that only it prepared, and a view change that leaves it out can give the number to another request.",
     source: "Castro & Liskov 1999 §4.2",

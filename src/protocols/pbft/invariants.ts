@@ -59,7 +59,7 @@ interface Faulty {
   readonly faulty: readonly NodeId[];
 }
 
-function logFaulty<M extends Faulty>(state: M, { data }: ObservedEvent<"intervention">): M {
+function recordFaulty<M extends Faulty>(state: M, { data }: ObservedEvent<"intervention">): M {
   const node = byzantineTarget(data.what);
   return node === null || state.faulty.includes(node)
     ? state
@@ -133,7 +133,7 @@ export function agreement(group: Group): Monitor {
     assumes: assumptionsFor(group),
     ...FIRSTS,
     on: {
-      intervention: logFaulty,
+      intervention: recordFaulty,
       log: {
         executed: (state, { seq, digest }, { node, id }) =>
           compare(state, { view: 0, seq, node, digest, event: id }, (a, b) =>
@@ -151,7 +151,7 @@ export function oneCertificate(group: Group): Monitor {
     assumes: assumptionsFor(group),
     ...FIRSTS,
     on: {
-      intervention: logFaulty,
+      intervention: recordFaulty,
       log: {
         prepared: (state, { view, seq, digest }, { node, id }) =>
           compare(state, { view, seq, node, digest, event: id }, (a, b) =>
@@ -169,7 +169,7 @@ export function validity(group: Group): Monitor {
     assumes: assumptionsFor(group),
     start: () => ({ faulty: [] }),
     on: {
-      intervention: logFaulty,
+      intervention: recordFaulty,
       log: {
         executed(state, { digest, signature }, { node, id }) {
           if (signature === null || state.faulty.includes(node)) return state;

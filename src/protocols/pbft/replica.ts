@@ -120,7 +120,7 @@ const { machine, action } = protocol<PbftMessage | Vote, typeof logEvents, Repli
 });
 
 /** Restarts a timer if the thing that it's waiting for has changed, or cancels it if `what` is null. */
-function keepTimer(
+function updateTimer(
   node: ReplicaNode,
   label: keyof Replica["timing"],
   what: string | null,
@@ -148,12 +148,12 @@ function makeProgress(node: ReplicaNode): void {
   execute(node);
 
   const replica = node.context;
-  keepTimer(node, "viewTimeout", awaited(replica), timeoutOf(replica));
+  updateTimer(node, "viewTimeout", awaited(replica), timeoutOf(replica));
   const isWaiting =
     isChanging(replica) ||
     replica.pending.length > 0 ||
     Object.values(replica.log).some(({ phase }) => phase !== "committed");
-  keepTimer(node, "status", isWaiting ? `${replica.view} ${replica.executed}` : null, STATUS);
+  updateTimer(node, "status", isWaiting ? `${replica.view} ${replica.executed}` : null, STATUS);
 }
 
 /** Returns an action that handles an event and then makes whatever progress has become possible. */

@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { formatSeconds, type LogEvents, type Micros, type NodeId } from "#sdk";
+import { formatSeconds, listOf, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { nameOf, type Signature } from "./messages.ts";
 
 // In the child's versions, the replicas are animals who each copy a list of trips, and the primary is the caller.
@@ -28,20 +28,24 @@ interface Entered {
 
 const paper = (section: string) => `Castro & Liskov 1999 §${section}`;
 
+/** The child's words for the requests that don't write a value. */
+const CHILD_NAMES: Readonly<Record<string, string>> = { read: "a question", "no-op": "a blank" };
+const childName = (request: string) => CHILD_NAMES[request] ?? request;
+
 export const logEvents = {
   assigned: (node, { seq, request }: Numbered) => ({
-    eli5: `${node} calls: “Line ${seq} is ${request}!”`,
+    eli5: `${node} calls: “Line ${seq} is ${childName(request)}!”`,
     expert: `The primary ${node} gives “${request}” the sequence number ${seq}.`,
     source: paper("4.2"),
   }),
   prepared: (node, { seq, request }: Prepared) => ({
-    eli5: `${node} writes “${request}” on line ${seq}, in pencil.`,
+    eli5: `${node} gets a golden ticket for line ${seq}.`,
     expert: `${node} is prepared for “${request}” as #${seq} and sends its commit.`,
     source: paper("4.2"),
     weight: "detail",
   }),
   executed: (node, { seq, request }: Executed) => ({
-    eli5: `${node} writes “${request}” on line ${seq}, in ink.`,
+    eli5: `${node} writes ${childName(request)} on line ${seq}, in ink.`,
     expert: `${node} executes “${request}” as #${seq}.`,
     source: paper("4.2"),
   }),
@@ -75,7 +79,7 @@ export const logEvents = {
       node === primary
         ? `${node} is the new caller.`
         : `${node} listens to ${primary} from now on.`,
-    expert: `${node} enters view ${view}, whose primary is ${primary}. Carried over: ${kept.join(", ") || "nothing"}.`,
+    expert: `${node} enters view ${view}, whose primary is ${primary}. Carried over: ${listOf(kept) || "nothing"}.`,
     source: paper("4.4"),
     weight: node === primary ? "turn" : "event",
   }),
@@ -104,7 +108,7 @@ export const invariantInfo = {
   oneCertificate: {
     id: "one-certificate",
     title: "One certificate: only one request is prepared for each number in a view",
-    eli5: "While one caller is in charge, honest friends never pencil different wishes on one line.",
+    eli5: "While one caller is in charge, only one wish gets a ticket for each line.",
     source: "Castro & Liskov 1999 §4.2",
   },
   validity: {
@@ -126,7 +130,7 @@ export const verdicts = {
     expert: `${a.node} executed “${a.digest}” as #${seq}, but ${b.node} executed “${b.digest}.”`,
   }),
   twoCertificates: (seq: number, view: number, a: Witness, b: Witness) => ({
-    eli5: `${a.node} and ${b.node} have penciled different wishes on line ${seq}.`,
+    eli5: `${a.node} and ${b.node} have tickets for different wishes on line ${seq}.`,
     expert: `In view ${view}, ${a.node} prepared “${a.digest}” as #${seq}, but ${b.node} prepared “${b.digest}.”`,
   }),
   madeUp: (node: NodeId, digest: string, client: NodeId) => ({

@@ -251,7 +251,7 @@ export const renderers = {
     request: ({ f, value }) => (f === "read" ? "get city" : `pick ${formatValue(value)}`),
     answer({ operation, outcome, value }) {
       if (value === MADE_UP)
-        return { service: "failed", text: `${MADE_UP} it is!`, note: "(fooled)" };
+        return { service: "failed", text: `${MADE_UP} it is!`, note: "fooled" };
       const place = operation.f === "read" ? value : operation.value;
       return outcome === "ok" && place !== null ? { text: `${formatValue(place)} it is!` } : {};
     },

@@ -112,7 +112,7 @@ function Picture(picture: PictureProps<Banks>) {
         : one,
     );
   const bankOf = (id: string) => banks.find((bank) => bank.id === id);
-  const isFooled = !isLab && nodeOf("c1")?.outcomes?.latest.note === "(fooled)";
+  const isFooled = !isLab && nodeOf("c1")?.outcomes?.latest.note === "fooled";
   const heir = banks.find(({ isPrimary, view }) => isPrimary && view > 0);
   // A client stops grinning about its last result once it asks again.
   const moodOf = (id: string) =>
