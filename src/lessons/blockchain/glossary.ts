@@ -18,7 +18,7 @@ export const terms: readonly Term[] = [
     term: "proof of work",
     also: ["mining", "hash power"],
     about: TOPIC,
-    eli5: "Rolling dice until you get enough sixes. It takes a long time, but anyone can check it at a glance.",
+    eli5: "Rolling dice until you get a lucky number. It takes a long time, but anyone can check it at a glance.",
     expert:
       "A block is valid only if its hash is below a target, so miners try one nonce after another. Each miner finds blocks at a rate proportional to its hash power (Back 1997; Nakamoto 2008 §4).",
     related: ["block", "longest-chain-rule", "sybil-attack"],

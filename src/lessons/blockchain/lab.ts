@@ -108,7 +108,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line between the friends. Do both sides keep writing pages?",
+        five: "Draw a wall between the friends. Do both sides keep writing pages?",
         student: "Draw a line that separates A and B from the rest. Do both sides keep mining?",
       },
     },

@@ -135,6 +135,6 @@ export function saleCaption(world: World): { readonly below?: string } {
     below:
       state === "delivered"
         ? plural(depth, "{n} confirmation, bike delivered", "{n} confirmations, bike delivered")
-        : `${depth} of ${awaitedIn(shop.settings)} confirmations`,
+        : `${depth} of ${plural(awaitedIn(shop.settings), "{n} confirmation", "{n} confirmations")}`,
   };
 }

@@ -81,7 +81,7 @@ function faultIn(world: World, usual: Micros): string | null {
   return null;
 }
 
-function startWatching(world: World): Synchrony {
+function initialSynchrony(world: World): Synchrony {
   return { usual: slowest(world), fault: null, since: null };
 }
 
@@ -93,7 +93,7 @@ function changesSettings(event: TraceEvent): boolean {
 }
 
 /** Updates the assumptions after an intervention. Returns the same object if nothing changed. */
-function watched(before: Synchrony, { events }: StepView, world: World): Synchrony {
+function updateSynchrony(before: Synchrony, { events }: StepView, world: World): Synchrony {
   if (!events.some(({ type }) => type === "intervention")) return before;
   const fault = faultIn(world, before.usual);
   return fault === before.fault && !events.some(changesSettings)
@@ -146,11 +146,11 @@ export const commonPrefix = defineMonitor<{
 }>({
   ...invariantInfo.commonPrefix,
   guaranteed: isDeepEnough,
-  start: (world) => ({ synchrony: startWatching(world), result: HOLDS }),
+  start: (world) => ({ synchrony: initialSynchrony(world), result: HOLDS }),
   step(state, step, world) {
     if (state.result.verdict === "violated" && state.result.guaranteed !== false) return state;
     const { node, before } = step;
-    const synchrony = watched(state.synchrony, step, world);
+    const synchrony = updateSynchrony(state.synchrony, step, world);
     const chain = node && isHonest(node) ? chainIn(node.state) : null;
     const grew = chain !== null && chain.tip !== chainIn(before)?.tip;
     if (!grew && synchrony === state.synchrony) return state;
@@ -207,7 +207,7 @@ export const paymentsStay = defineMonitor<Sold>({
   start: (world) => ({
     accepted: [],
     discarded: 0,
-    synchrony: startWatching(world),
+    synchrony: initialSynchrony(world),
     result: HOLDS,
   }),
   on: {
@@ -225,7 +225,7 @@ export const paymentsStay = defineMonitor<Sold>({
     },
   },
   step(state, step, world) {
-    const synchrony = watched(state.synchrony, step, world);
+    const synchrony = updateSynchrony(state.synchrony, step, world);
     const next = synchrony === state.synchrony ? state : { ...state, synchrony };
     const shop = shops.getContext(step.node);
     if (!shop || shop.chain.tip === shops.contextBefore(step)?.chain.tip) return next;

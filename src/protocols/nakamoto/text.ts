@@ -2,7 +2,7 @@
  * The text that this protocol shows to learners. In the child's story, friends roll dice to write the pages of a
  * shared book, and the shop is a bakery.
  */
-import { plural, type LogEvents, type NodeId } from "#sdk";
+import { listOf, plural, type LogEvents, type NodeId } from "#sdk";
 
 /** A new block. `coins` lists the coins that its payments spend. */
 interface Found {
@@ -39,8 +39,8 @@ interface Race {
 
 export const logEvents = {
   found: (node, { height, coins }: Found) => ({
-    eli5: `${node} rolls enough sixes and writes page ${height}.${coins.length === 0 ? "" : " It says that the baker got paid."}`,
-    expert: `${node} mines block ${height}${coins.length === 0 ? "" : `, which includes the payment of coin ${coins.join(", ")}`}.`,
+    eli5: `${node} rolls a lucky number and writes page ${height}.${coins.length === 0 ? "" : " It says that the baker got paid."}`,
+    expert: `${node} mines block ${height}${coins.length === 0 ? "" : `, which includes the ${plural(coins.length, "payment of coin", "payments of coins")} ${listOf(coins)}`}.`,
     source: "Nakamoto 2008 §5",
   }),
   rival: (node, { height, miner, mine, tip }: Rival) => ({

@@ -160,7 +160,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
     isLab || facts.day || facts.headline === null || deciding !== null
       ? []
       : facts.confirming.flatMap((id) => facts.blocks.filter((block) => block.id === id));
-  const listOf = (ids: readonly string[]): string => {
+  const labelOf = (ids: readonly string[]): string => {
     if (isLab) return ids.join(" ");
     if (deciding !== null) return ids.includes(deciding) ? "You" : "";
     if (ids.length > facts.miners.length) return "all\nagree";
@@ -206,7 +206,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const hasRoom = block.by !== facts.customer || pitch > 95;
         const after = isSecret
           ? `secret${isLab ? "" : `,\n${leadOf(height - publicTop)}`}`
-          : listOf(followers.filter((one) => one !== facts.customer));
+          : labelOf(followers.filter((one) => one !== facts.customer));
         return (
           <At key={id} {...placeOf(block)}>
             <Explained {...entryOf(block)}>
@@ -259,7 +259,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const text = block.mark.replace("self", block.by);
         const { x, y } = placeOf(block);
         const half = measure(text, 13) / 2 + 8;
-        const followers = listOf(block.followers.filter((one) => one !== facts.customer));
+        const followers = labelOf(block.followers.filter((one) => one !== facts.customer));
         // Names can take several lines in the lab or on a phone, so a label stays to their left.
         const limit =
           (isLab || (width < 500 && measure(followers, 13) > 1.8 * names)) && isLast(block)
