@@ -14,7 +14,7 @@ import type { Bit } from "./round.ts";
 const { defineInvariant } = defineChecks<typeof logEvents>();
 
 /** The checks remember this many of the latest instances. */
-const KEPT = 128;
+const REMEMBERED = 128;
 
 /** What a check knows about each recent instance. Instances begin in order, so the map's first key is the oldest. */
 interface Recent<T> {
@@ -28,10 +28,10 @@ const memory = {
 };
 
 const isForgotten = ({ instances }: Recent<unknown>, instance: number): boolean =>
-  instances.size === KEPT && instance < instances.keys().next().value!;
+  instances.size === REMEMBERED && instance < instances.keys().next().value!;
 
 function remember<T>(state: Recent<T>, instance: number, value: T): Recent<T> {
-  return { ...state, instances: withBoundedEntry(state.instances, instance, value, KEPT) };
+  return { ...state, instances: withBoundedEntry(state.instances, instance, value, REMEMBERED) };
 }
 
 function skip<T>(state: Recent<T>, node: NodeId, instance: number): Recent<T> {
@@ -41,7 +41,7 @@ function skip<T>(state: Recent<T>, node: NodeId, instance: number): Recent<T> {
 
 type Decisions = Recent<{ readonly node: NodeId; readonly value: Bit; readonly id: EventId }>;
 
-function agrees(
+function checkAgreement(
   state: Decisions,
   { instance, value }: RoundData,
   { node, id }: ObservedEvent<"log">,
@@ -61,7 +61,7 @@ export const agreement = defineInvariant<Decisions>({
   ...invariantInfo.agreement,
   ...memory,
   assumes: [disksSurvive],
-  on: { log: { decided: agrees, learned: agrees } },
+  on: { log: { decided: checkAgreement, learned: checkAgreement } },
 });
 
 export const validity = defineInvariant<Recent<readonly Bit[]>>({

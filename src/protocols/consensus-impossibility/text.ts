@@ -22,7 +22,7 @@ export const logEvents = {
     weight: "detail",
   }),
   proposed: (node, { value }: RoundData<Proposed>) => ({
-    eli5: `${node} writes, “${value === null ? "I can’t tell who won" : `Most of us want ${placeOf(value)}`}.”`,
+    eli5: `${node} writes, “${value === null ? "I can’t tell who won" : `I saw ${placeOf(value)} win`}.”`,
     expert:
       value === null
         ? `${node} sees no majority, so it proposes no value.`
@@ -30,7 +30,7 @@ export const logEvents = {
     source,
   }),
   adopted: (node, { value }: RoundData) => ({
-    eli5: `Someone saw that most friends want ${placeOf(value)}, so ${node} will vote for it.`,
+    eli5: `Someone saw ${placeOf(value)} win, so ${node} will vote for it.`,
     expert: `${node} has too few proposals for ${formatValue(value)} to decide, so it adopts that value as its next vote.`,
     source,
   }),
@@ -107,7 +107,7 @@ export const rules: readonly Rule[] = [
   {
     id: MAJORITY,
     label: "propose only a majority",
-    eli5: "Say “most of us want this” only after you’ve counted the votes.",
+    eli5: "Say “I saw it win” only after you’ve counted the votes.",
     expert:
       "A node proposes a value only if more than n/2 nodes voted for it. Without this rule, it proposes its own vote, so a round can have proposals for both values.",
     source,
@@ -127,7 +127,7 @@ export const rules: readonly Rule[] = [
   {
     id: ADOPT,
     label: "adopt proposals",
-    eli5: "If a friend writes “most of us want this,” vote for it too. Someone might already be on the way there.",
+    eli5: "If a friend writes “I saw it win,” vote for it too. Someone might already be on the way there.",
     expert:
       "A node that receives a proposal for a value votes for it next, because another node might have decided it. Without this rule, the node uses the fallback instead.",
     source,

@@ -217,12 +217,14 @@ function Picture(given: PictureProps<Mountain>) {
     const inset = 0.68 * person + rank * Math.max(48, 0.88 * person);
     return [hiker.value === 1 ? inset : width - inset, layout.horizon + 32 + person / 2];
   });
-  const latest = Math.max(...facts.hikers.map(({ round }) => round));
+  // A crashed hiker's round can be left over from an earlier decision.
+  const running = facts.hikers.filter(({ id }) => nodeOf(id)?.status !== "crashed");
+  const latest = Math.max(0, ...running.map(({ round }) => round));
   const isSnowedIn =
     picture.time >= (facts.blizzard?.at ?? Infinity) || (latest >= BURIED && !isLab);
   const isDecided = facts.decisions.length > 0;
   const isMatch = doCoinsMatch(facts);
-  const hasCrash = facts.hikers.some(({ id }) => nodeOf(id)?.status === "crashed");
+  const hasCrash = running.length < facts.hikers.length;
   const remark = remarkOn(facts, isSnowedIn, hasCrash);
   const obstacles = [
     ...places,
