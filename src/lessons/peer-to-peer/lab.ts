@@ -60,9 +60,9 @@ export const lab: LabGuide = {
     {
       down: "peer",
       text: {
-        five: "A sleeping kid keeps their pages. Everyone else can get those pages from the teacher or another kid.",
+        five: "A sleeping kid keeps their pages. Everyone else can get those pages from the teacher or another kid. Waiting for a sleepy kid to answer slows things down.",
         student:
-          "A peer keeps its chunks on disk and continues when it comes back. Meanwhile, the others can get those chunks from anyone else who has them.",
+          "A peer keeps its chunks on disk and continues when it comes back. Meanwhile, the others can get those chunks elsewhere, but each offer to a silent peer wastes upload time.",
         expert:
           "A peer’s bitfield is durable, and it announces its chunks after a restart. An uploader that unchokes a silent peer wastes its uplink until the offer times out.",
       },
@@ -70,7 +70,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "A page can get to you through any friend who shares. You don’t have to reach the teacher yourself.",
+        five: "Pages can go around a snipped line, from friend to friend. But kids behind a wall can only trade the pages on their side.",
         student:
           "A peer can download from any neighbor that shares, so chunks can travel around a cut link. A group that’s cut off completely can only trade what it has.",
         expert:
@@ -91,7 +91,7 @@ export const lab: LabGuide = {
     {
       done: "crash server",
       text: {
-        five: "Click the teacher to send her home. Can the kids finish? To start over, use “Restart” under “More tools.”",
+        five: "Click the teacher to send her to bed. Can the kids finish? To start over, use “Restart” under “More tools.”",
         student:
           "Crash the server mid-download. Can the peers finish? To start another download, use “Restart” under “More tools.”",
       },
@@ -99,7 +99,7 @@ export const lab: LabGuide = {
     {
       done: "set sharing off",
       text: {
-        five: "Bring the teacher back, and turn off “Kids share.” How fast can she copy the missing pages alone?",
+        five: "Wake the teacher up, and turn off “Kids share.” How fast can she copy the missing pages alone?",
         student:
           "Bring the server back, and turn off “Peer uploads.” How quickly do the missing chunks arrive now?",
       },
@@ -107,9 +107,9 @@ export const lab: LabGuide = {
     {
       done: "set peers 10",
       text: {
-        five: "Turn sharing back on. Set Peers to 10 under “More tools” to start a bigger class. Does it take much longer?",
+        five: "Turn sharing back on. Set Peers to 10 under “More tools” to start a bigger class. Four kids take about 12 seconds. What about ten?",
         student:
-          "Turn uploads back on, then set Peers to 10 under “More tools” to start a new download. Is it much slower?",
+          "Turn uploads back on, then set Peers to 10 under “More tools” to start a new download. Four peers take about 12 seconds. How long do ten take?",
       },
     },
   ],

@@ -22,7 +22,7 @@ export const scenario = lesson({
   id: "peer-to-peer",
   emblems: { server: "video-game" },
   ...swarmOf({ peers: "4", chunks: "8", uplink: "1", riders: "none" }),
-  variant: (choices) => swarmOf(choices),
+  variant: swarmOf,
   childNames: {
     server: "Teacher",
     chunk: "page",
@@ -46,6 +46,9 @@ export const scenario = lesson({
     idle: "resting",
     "offers, in order": "picks",
     Players: "Kids",
+    offline: "missing",
+    "s left": "ticks",
+    "No one gave me more.": "Thanks for sharing.",
   },
   board: { figure: "chunks", side: "below" },
   parameters,

@@ -43,19 +43,18 @@ export const reciprocation = defineInvariant<ReadonlyMap<NodeId, EventId>>({
   start: () => new Map(),
   on: {
     send: {
-      Unchoke(passing, { have }, { node, peer, id }, world) {
-        if (isWhole(have)) return passing;
+      Unchoke(skips, { have }, { node, peer, id }, world) {
+        if (isWhole(have)) return skips;
         const { givers, declined } = peers.getContext(world.node(node))!;
         const waits = (giver: NodeId): boolean =>
           !declined.includes(giver) && hasMore(have, peers.contextOrDisk(world.node(giver)).have);
-        const passed = givers.includes(peer) ? undefined : givers.find(waits);
-        const before = passing.get(node);
-        if (passed === undefined)
-          return before === undefined ? passing : withoutEntry(passing, node);
-        if (before === undefined) return new Map(passing).set(node, id);
+        const skipped = givers.includes(peer) ? undefined : givers.find(waits);
+        const before = skips.get(node);
+        if (skipped === undefined) return before === undefined ? skips : withoutEntry(skips, node);
+        if (before === undefined) return new Map(skips).set(node, id);
         return violated({
-          ...verdicts.passedOver(node, passed, peer),
-          nodes: [node, passed, peer],
+          ...verdicts.passedOver(node, skipped, peer),
+          nodes: [node, skipped, peer],
           events: [before, id],
         });
       },
