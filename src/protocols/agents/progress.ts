@@ -32,7 +32,7 @@ export const jobsEnd = clientsServed({
       const fault = groupFault(world, [contractor, client], LIMITS);
       return (
         fault &&
-        `${client} has awarded its job to ${contractor} and can’t award it again (${fault})`
+        `${client} already awarded the job to ${contractor} and can’t award it again (${fault})`
       );
     }
     const qualified = agents

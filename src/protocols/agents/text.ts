@@ -2,13 +2,14 @@
 import {
   integerRange,
   listedValues,
+  listOf,
   workloadParameter,
   type LogEvents,
   type NodeId,
   type Parameter,
   type Rule,
 } from "#sdk";
-import type { OfJob, OfTask, Status, TaskState } from "./messages.ts";
+import { taskName, type OfJob, type OfTask, type Status, type TaskState } from "./messages.ts";
 import type { Quality, Work } from "./steps.ts";
 import { DEDUPLICATE, REPORT_STORED_STATE, TERMINAL_IS_FINAL } from "./agent.ts";
 import { ONE_AWARD } from "./manager.ts";
@@ -40,7 +41,7 @@ export const logEvents = {
   }),
   stored: (agent, { taskId, state }: Status) => ({
     eli5: `${agent} ${BAKER[state]}.`,
-    expert: `${agent} stores task ${taskId} as ${state}.`,
+    expert: `${agent} stores ${taskName(taskId)} as ${state}.`,
     source: "A2A 1.0 §3.1.2",
   }),
   recognized: (agent, { job }: OfJob) => ({
@@ -55,7 +56,7 @@ export const logEvents = {
   }),
   "completion-refused": (agent, { taskId }: OfTask) => ({
     eli5: `${agent} put the cake in a box, but the order is already crossed out.`,
-    expert: `${agent} can’t store ${taskId} as completed, because it’s already canceled.`,
+    expert: `${agent} can’t store ${taskName(taskId)} as completed, because it’s already canceled.`,
     source: "A2A 1.0 §3.1.5",
   }),
 } satisfies LogEvents;
@@ -78,11 +79,11 @@ export const invariantInfo = {
 export const verdicts = {
   doneTwice: (job: number, agents: readonly NodeId[]) => ({
     eli5: "There was only one order, but two cakes got baked.",
-    expert: `Job ${job} was done twice, by ${agents.join(" and ")}.`,
+    expert: `Job ${job} was done twice, by ${listOf(agents)}.`,
   }),
   twoEnds: (agent: NodeId, taskId: string, first: TaskState, second: TaskState) => ({
     eli5: `${agent} says that the same order ended in two different ways.`,
-    expert: `${agent} reported ${taskId} as ${first}, and then as ${second}.`,
+    expert: `${agent} reported ${taskName(taskId)} as ${first}, and then as ${second}.`,
   }),
 };
 
