@@ -95,7 +95,7 @@ function ToySlider({
   if (!parameter || !range) return null;
   const { first, last, step, write, positionOf } = sliderScale(range);
   const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
-  const shown = sliderText(value, isChild) + unitText(range.unit ?? "");
+  const shown = sliderText(value + unitText(range.unit ?? ""), isChild);
   return (
     <label>
       <span>
