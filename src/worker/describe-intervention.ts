@@ -34,17 +34,17 @@ export function describeIntervention(
   switch (what.type) {
     case "crash":
       return atLevels(
-        `${what.node} falls asleep and forgets everything it didn’t write down.`,
+        `${what.node} falls asleep and forgets whatever isn’t written down.`,
         `${what.node} crashes, losing its memory and timers but keeping its disk.`,
       );
     case "restart":
       return what.wiped
         ? atLevels(
-            `${what.node} wakes up, and even its notebook is empty.`,
+            `${what.node} wakes up, and even the notebook is empty.`,
             `${what.node} restarts with an empty disk.`,
           )
         : atLevels(
-            `${what.node} wakes up and reads what it wrote down.`,
+            `${what.node} wakes up and reads what’s written down.`,
             `${what.node} restarts from its disk.`,
           );
     case "pause":

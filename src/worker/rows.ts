@@ -207,7 +207,7 @@ export class Rows {
         );
       case "crash":
         return {
-          ...plain("crash", `${node} fell asleep and forgot everything it didn’t write down.`),
+          ...plain("crash", `${node} fell asleep and forgot whatever wasn’t written down.`),
           expert: `${node} crashed. It lost its timers and everything that was only in memory.`,
           weight: "event",
         };
@@ -216,8 +216,8 @@ export class Rows {
           ...plain(
             "restart",
             event.data.wiped
-              ? `${node} woke up, but everything it wrote down is gone.`
-              : `${node} woke up and read what it wrote down.`,
+              ? `${node} woke up, but the notebook is empty.`
+              : `${node} woke up and read what was written down.`,
           ),
           expert: event.data.wiped
             ? `${node} restarted with an empty disk.`

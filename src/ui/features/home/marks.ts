@@ -9,7 +9,7 @@ export interface Mark {
 }
 
 /**
- * Returns the user's progress in a lesson. It's "begun" once opened, and "done" once the user has seen every scene or
+ * Returns the user's progress in a lesson. It's "begun" once opened, and "done" once the user has seen every required scene or
  * solved a challenge.
  */
 export function progressMark(list: readonly Done[], lesson: string): Mark {

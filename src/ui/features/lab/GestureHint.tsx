@@ -48,7 +48,9 @@ export function GestureHint({ touch, narrow, showsLinks, showsPicture }: Gesture
           {text}{" "}
         </span>
       ))}
-      {!showsPicture && <span>{touch ? "Hold for more" : "Right-click for more"}</span>}
+      {!(showsPicture && (touch || narrow)) && (
+        <span>{touch ? "Hold for more" : "Right-click for more"}</span>
+      )}
     </p>
   );
 }
