@@ -85,6 +85,16 @@ export const lab: LabGuide = {
       },
     },
     {
+      cut: ["client", "broker"],
+      text: {
+        five: "A waiter who can’t hear Rosa keeps repeating the order. If she heard it the first time, she might pin it up twice.",
+        student:
+          "A producer that’s cut off keeps resending its job. If only the acknowledgment was lost, the broker queues that job twice.",
+        expert:
+          "Publishing is at least once too. This broker doesn’t deduplicate, so a lost confirm creates a second message.",
+      },
+    },
+    {
       down: "worker",
       text: {
         five: "An order stays on Rosa’s board until its pizza is done. If a cook falls asleep, another cook can take it.",
@@ -105,13 +115,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      cut: ["client", "broker"],
+      down: "client",
       text: {
-        five: "A waiter who can’t hear Rosa keeps repeating the order. If she heard it the first time, she might pin it up twice.",
+        five: "A waiter who’s asleep can’t bring in new orders. The ones on Rosa’s board don’t need a waiter anymore.",
         student:
-          "A producer that’s cut off keeps resending its job. If only the acknowledgment was lost, the broker queues that job twice.",
-        expert:
-          "Publishing is at least once too. This broker doesn’t deduplicate, so a lost confirm creates a second message.",
+          "Once the broker stores a job, the workers can do it without the producer. But a crash makes the producer forget any job that it still has to resend.",
       },
     },
     {

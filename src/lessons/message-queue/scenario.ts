@@ -103,6 +103,8 @@ function withWorkers(count: number) {
       broker: "Rosa",
       DLQ: "Box",
       "Ack after work": "Wait for the bell",
+      "jobs in the queue": "orders on the board",
+      "jobs completed": "pizzas baked",
       "emblem ticket": "pizza",
       "emblem collision": "zzz",
       ticket: "pizza",

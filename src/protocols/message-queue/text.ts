@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. In the child's version, Rosa gives pizza orders to cooks. */
-import { formatSeconds, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
+import { formatSeconds, listOf, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { jobName } from "./job-name.ts";
 
 const SQS = "Amazon SQS, visibility timeout";
@@ -61,10 +61,10 @@ interface Offered {
   readonly refusals: number;
 }
 
-/** Describes one or more comma-separated job IDs, as in “the jobs for Ann, Ben”. */
+/** Describes one or more comma-separated job IDs, as in “the jobs for Ann and Ben”. */
 function describe(noun: string, jobs: string): string {
   const names = jobs.split(", ").map(jobName);
-  return names.length === 1 ? `${names[0]}’s ${noun}` : `the ${noun}s for ${names.join(", ")}`;
+  return names.length === 1 ? `${names[0]}’s ${noun}` : `the ${noun}s for ${listOf(names)}`;
 }
 const order = (jobs: string) => describe("order", jobs);
 const task = (jobs: string) => describe("job", jobs);
@@ -78,7 +78,7 @@ const IGNORED_BECAUSE = {
 
 export const logEvents = {
   accepted: (_, { job, from, depth }: Sent) => ({
-    eli5: `Rosa pins ${order(job)} to her board and nods to ${from}.`,
+    eli5: `Rosa pins ${order(job)} to her board and tells ${from}, “Got it!”`,
     expert: `The broker saves ${task(job)} and acknowledges it to ${from}. The queue holds ${jobCount(depth)}.`,
     source: CONFIRMS,
     weight: "detail",
@@ -136,7 +136,7 @@ export const logEvents = {
   }),
   "visible-again": (_, { jobs, workers }: VisibleAgain) => ({
     eli5: `The egg timer rings for ${order(jobs)}, and Rosa hasn’t heard the bell.`,
-    expert: `The visibility timeout expires for ${task(jobs)}, with no ack from ${workers}.`,
+    expert: `The visibility timeout expires for ${task(jobs)}, with no ack from ${listOf(workers.split(", "), "or")}.`,
     source: SQS,
   }),
   "dead-lettered": (_, { job, receives }: DeadLettered) => ({
@@ -156,7 +156,7 @@ export const logEvents = {
     source: "RabbitMQ, poison message handling",
   }),
   "sends-again": (producer, { job, attempts }: Offered) => ({
-    eli5: `${producer} didn’t see Rosa nod, and calls out ${order(job)} again.`,
+    eli5: `${producer} doesn’t hear back from Rosa and calls out ${order(job)} again.`,
     expert: `${producer} resends ${task(job)} (attempt ${attempts}). If only the ack was lost, the job will be queued twice.`,
     source: CONFIRMS,
   }),

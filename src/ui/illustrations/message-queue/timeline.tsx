@@ -23,7 +23,7 @@ import {
 import { Robot } from "./parts/Staff.tsx";
 import { lookOfFan } from "./parts/Theater.tsx";
 
-const seconds = (span: number): string => `${(span / 1e6).toFixed(1)} s`;
+const seconds = (span: number, unit = " s"): string => `${(span / 1e6).toFixed(1)}${unit}`;
 
 interface RoundProps {
   readonly round: Round;
@@ -53,9 +53,11 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
   const size = isDetailed && half > 15 ? 17 : 13;
   const share = done && ackDue ? Math.min(1, (time - done) / (ackDue - done)) : 0;
   const ackHue = ackLost || (time >= due && !isInTime) ? "bad" : "good";
-  const hasHandle = useEnvironment().dialFor("set visibility") !== null;
+  const { dialFor, isForChild } = useEnvironment();
+  const hasHandle = dialFor("set visibility") !== null;
   const isCutOff = xAt(due) >= xAt(Infinity);
   const wait = xAt(due) - xAt(sent);
+  const timeout = isForChild ? "timer" : `${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`;
   return (
     <>
       <rect
@@ -72,7 +74,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
           x={xAt(sent) + wait / 2}
           y={top}
           size={size}
-          text={isCutOff ? "new timeout" : `${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`}
+          text={isCutOff ? "new timeout" : timeout}
         />
       )}
       {!received && time > sent && time < arrives && (
@@ -179,6 +181,7 @@ function Picture({
   const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.1 : 1, workers.length - 1);
   const yOf = (worker: string): number => first + pitch * workers.indexOf(worker);
   const tickets = rounds.flatMap(({ done }) => done ?? []);
+  const waited = Math.min(time, ...tickets) - start;
   const hue = tickets.length > 1 ? "bad" : tickets.length === 1 ? "good" : "gray";
   const verdict =
     tickets.length === 0 ? "waiting" : `${tickets.length} ticket${tickets.length > 1 ? "s" : ""}`;
@@ -264,7 +267,11 @@ function Picture({
           <Chip y={14} text={verdict} hue={hue} look="solid" size={13} />
           <Text
             y={48}
-            text={`${fan} waits\n${seconds(Math.min(time, ...tickets) - start)}`}
+            text={
+              isForChild
+                ? `waits ${seconds(waited, "\nseconds")}`
+                : `${fan} waits\n${seconds(waited)}`
+            }
             size={isWide ? 16 : 13}
           />
         </At>

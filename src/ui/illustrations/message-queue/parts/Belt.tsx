@@ -84,6 +84,7 @@ function Countdown({
   const { isForChild } = useEnvironment();
   const left = visibleAt === null || !hasTimer ? null : Math.max(0, visibleAt - time);
   const size = isWide ? 22 : 16;
+  const hasSeconds = isWide && !isForChild;
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
   const count = tries > 1 || (hasTimer && tries === 1 && left === null) ? `try ${tries}` : null;
   return (
@@ -93,10 +94,10 @@ function Countdown({
           as="Visibility timeout: how much longer the broker waits for a worker’s ack"
           forChild="Egg timer: how much longer Rosa waits for the bell"
         >
-          <Timer x={isWide ? -21 : 0} left={left / visibility} size={size} />
+          <Timer x={hasSeconds ? -21 : 0} left={left / visibility} size={size} />
         </Explained>
       )}
-      {left !== null && isWide && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
+      {left !== null && hasSeconds && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
       {count && !isForChild && (
         <Text
           y={left === null ? 0 : isWide ? -22 : -18}
