@@ -106,6 +106,14 @@ export const lab: LabGuide = {
       },
     },
     {
+      down: "client",
+      text: {
+        five: "No new orders come in while the toy shop is closed. The helpers can still finish the ones in Owl’s books.",
+        student:
+          "Nothing new is published while the shop is down. Consumers only talk to the broker, so they can still read the events that are already in the log.",
+      },
+    },
+    {
       cut: ["consumer", "broker"],
       text: {
         five: "If Owl can’t hear a helper, she gives that helper’s books to someone she can hear. The toy shop only needs to reach Owl.",

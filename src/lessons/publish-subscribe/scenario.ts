@@ -1,4 +1,7 @@
-/** A shop publishes its orders to a topic. The group `mail` reads them from the log; a screen and a second group may subscribe too. */
+/**
+ * A shop publishes its orders to a topic, and the `mail` group reads them from the log. A screen and a second group
+ * can subscribe too.
+ */
 import {
   clientTimers,
   lesson,

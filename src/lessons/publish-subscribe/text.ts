@@ -1,4 +1,4 @@
-/** The display names, presets, and own parameter of this lesson. */
+/** This lesson's display names and presets, and the setting for the number of brokers. */
 import type { Parameter, Preset } from "#sdk";
 import { bookOf } from "../../protocols/publish-subscribe/text.ts";
 
@@ -30,6 +30,8 @@ export const childNames = {
   controller: "Wolf",
   ...Object.fromEntries(HELPERS.map((name, i) => [`c${i + 1}`, name])),
   ...Object.fromEntries(Array.from({ length: 16 }, (_, p) => [`P${p}`, bookOf(p)])),
+  "Which mailer serves whom?": "Who sends each card?",
+  "events behind": "orders waiting",
   owner: "helper",
   mailer: "helper",
   coupon: "card",

@@ -2,6 +2,7 @@
 import {
   disksSurvive,
   integerRange,
+  listOf,
   type InvariantInfo,
   type LogEvents,
   type NodeId,
@@ -34,8 +35,8 @@ export const logEvents = {
     weight: "detail",
   }),
   isrChanged: (node, { isr }: Isr) => ({
-    eli5: `${node} updates the list of who’s keeping up: ${isr.join(", ")}.`,
-    expert: `${node} changes the in-sync replicas to ${isr.join(", ")}.`,
+    eli5: `${node} updates the list of who’s keeping up: ${listOf(isr)}.`,
+    expert: `${node} changes the in-sync replicas to ${listOf(isr)}.`,
     source: DESIGN,
   }),
   elected: (
@@ -60,7 +61,7 @@ export const logEvents = {
   }),
   truncated: (node, { keys }: { keys: readonly string[] }) => ({
     eli5: `${node} erases the orders that aren’t in the main book.`,
-    expert: `${node} discards the events that the leader doesn’t have: ${keys.slice(0, 5).join(", ")}${keys.length > 5 ? ", and more" : ""}.`,
+    expert: `${node} discards the events that the leader doesn’t have: ${listOf(keys.length > 5 ? [...keys.slice(0, 5), "more"] : keys)}.`,
     source: "KIP-101",
     weight: "turn",
   }),

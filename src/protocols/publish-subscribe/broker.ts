@@ -49,7 +49,8 @@ const memberOf = ({ groups }: Broker, { group, from }: MemberRef) =>
   groups[group]!.members.find(({ id }) => id === from);
 const sequenceOf = (request: Numbered) => ("op" in request ? request.op : request.seq);
 const channelOf = ({ from, type }: Numbered) => `${from} ${type}`;
-const rebalances = ({ groups }: Broker) => Object.values(groups).some((one) => one.rebalancing);
+const isRebalancing = ({ groups }: Broker) =>
+  Object.values(groups).some((group) => group.rebalancing);
 
 function renewSession(node: BrokerNode, { group, from }: MemberRef): void {
   const timeout = numberOf(node.context.parameters["session"]);
@@ -84,10 +85,12 @@ const { machine, action } = protocol<TopicMessage, typeof logEvents, Broker>()({
   }),
   durable: ["logs", "groups", "seen"],
   guards: {
-    "is new": ({ seen }, it: Numbered) => sequenceOf(it) > (seen[channelOf(it)] ?? 0),
-    "is the latest": ({ seen }, it: Numbered) => sequenceOf(it) >= (seen[channelOf(it)] ?? 0),
-    "a group rebalances": rebalances,
-    "no group rebalances": (broker) => !rebalances(broker),
+    "is new": ({ seen }, request: Numbered) =>
+      sequenceOf(request) > (seen[channelOf(request)] ?? 0),
+    "is the latest": ({ seen }, request: Numbered) =>
+      sequenceOf(request) >= (seen[channelOf(request)] ?? 0),
+    "a group rebalances": isRebalancing,
+    "no group rebalances": (broker) => !isRebalancing(broker),
   },
 });
 

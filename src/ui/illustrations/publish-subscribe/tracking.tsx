@@ -26,9 +26,9 @@ const LINES = {
   stored: ["stores it", "writes it down", undefined],
   fetched: ["fetches it", "reads it", undefined],
   sent: ["sends a coupon", "sends a card", "good"],
-  committed: ["commits", "moves the flag", "blue"],
+  committed: ["commits", "marks it done", "blue"],
   crashed: ["crashes", "falls asleep", "bad"],
-  removed: ["times out", "loses the book", "warning"],
+  removed: ["times out", "loses a turn", "warning"],
 } as const;
 
 function Icon({ kind, isRepeat }: Pick<Milestone, "kind"> & { readonly isRepeat: boolean }) {

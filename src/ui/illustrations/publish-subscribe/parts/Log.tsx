@@ -106,6 +106,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const size = height > 100 && isWide ? 16 : 13;
   const floor = height - (isBare ? 0.3 * height : height > 100 ? 30 : 4);
   const tall = Math.min(isCloseUp ? 90 : isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
+  const isNumbered = tall > 40 && !isBare && !isPlain && !isForChild;
   const first = entries[0]?.offset ?? 0;
   const xAt = (offset: number): number =>
     left + pitch * Math.max(0, Math.min(SLOTS, offset - first));
@@ -165,7 +166,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         ),
       )}
-      {tall > 40 && !isBare && !isPlain && !isPlanning && entries.length < SLOTS && (
+      {isNumbered && !isPlanning && entries.length < SLOTS && (
         <Text
           x={xAt(length) + pitch / 2}
           y={floor - 0.81 * tall}
@@ -260,7 +261,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
                   style={{ fill: "none", stroke: isDone ? FAINT : EDGE }}
                 />
               )}
-              {tall > 40 && !isBare && !isPlain && (
+              {(isNumbered || (isSkipped && tall > 40 && !isPlain)) && (
                 <Text
                   x={pitch / 2}
                   y={(isForChild || isSkipped ? -0.68 : -0.81) * tall}
@@ -272,7 +273,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
               {!isPlain && (
                 <Text
                   x={pitch / 2}
-                  y={tall > 40 ? -0.23 * tall : -tall / 2}
+                  y={tall > 40 && (!isForChild || isSkipped) ? -0.23 * tall : -tall / 2}
                   text={key}
                   size={
                     isWide || isCloseUp
@@ -350,7 +351,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
         <Text
           x={width - end / 2 - 2}
           y={floor - (isWide ? 14 : 17)}
-          text={`${isStalled ? "stalled" : "reading"}${isWide ? ", " : "\n"}lag ${lag}`}
+          text={`${isStalled ? "stalled" : "reading"}${isWide ? ", " : "\n"}${isForChild ? `${lag} left` : `lag ${lag}`}`}
           hue={isStalled ? "bad" : "good"}
           size={isWide ? 15 : 13}
         />
