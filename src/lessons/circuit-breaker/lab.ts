@@ -80,6 +80,14 @@ export const lab: LabGuide = {
       },
     },
     {
+      down: "client",
+      text: {
+        five: "A teacher who’s asleep can’t take orders from the class. That means fewer notes for Chef Sam.",
+        student:
+          "A client that’s down sends nothing, which lowers the server’s load. It restarts with a closed breaker, because that state is only in memory.",
+      },
+    },
+    {
       settings: { breaker: "off", "retry-budget": "on" },
       text: {
         five: "The teachers never take a break, but each extra note costs a sticker. When the stickers run out, each order gets just one note.",

@@ -49,7 +49,7 @@ export const parameters: readonly Parameter[] = [
       { value: "30%", label: "30%" },
       { value: "50%", label: "50%" },
       { value: "70%", label: "70%" },
-      { value: "150%", label: "150% (overload)" },
+      { value: "150%", label: "150%" },
     ],
     range: { min: "1%", max: "200%" },
   },

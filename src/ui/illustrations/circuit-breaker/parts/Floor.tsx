@@ -116,22 +116,21 @@ export function Warehouse({
   };
   /** How many queued attempts the workers can finish within one timeout at full speed. */
   const inTime = (workers.length * config.timeout) / config.service;
-  const isCalm = status === "up" && speed === 1 && queued <= 8;
+  const isAtFullSpeed = status === "up" && speed === 1;
   const isOverloaded = queued > inTime;
   const size = width > 200 ? 16 : 13;
   return (
     <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
-      {isCalm && isForChild && (
+      {isAtFullSpeed && isForChild && (
         <Person
           id={config.server}
-          mood="happy"
+          mood={queued > 8 ? "worried" : "happy"}
           x={left + across / 2}
           y={floor - 0.6 * tall}
           size={0.6 * Math.min(across, tall)}
         />
       )}
-      {status === "up" &&
-        speed === 1 &&
+      {isAtFullSpeed &&
         !isOverloaded &&
         !isForChild &&
         GOODS.map((name, i) => (
@@ -215,7 +214,10 @@ export function Warehouse({
           <Emblem name="collision" y={0.45 * tall} size={0.5 * Math.min(across, tall)} />
         )}
         {speed < 1 && status !== "crashed" && (
-          <Explained as="Slowdown: Catalog is running below full speed">
+          <Explained
+            as="Slowdown: Catalog is running below full speed"
+            forChild="Snail: Chef Sam is cooking slowly"
+          >
             <Emblem name="snail" y={0.35 * tall} size={0.3 * tall} />
           </Explained>
         )}

@@ -61,8 +61,7 @@ export function Shoppers({ client, room, size, time }: ShoppersProps) {
     return (
       <At key={look} x={-0.74 * size * (i + 0.5)}>
         <Person
-          look={look}
-
+          {...(isForChild && room === 1 && number === 1 ? { id: "Mia" } : { look })}
           size={size}
           mood={kind && (kind !== "waiting" || isRetrying) ? MOODS[kind] : "neutral"}
         />
