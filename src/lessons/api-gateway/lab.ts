@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Everyone has to get past a guard to enter the movie club. Alice and Robot have real club cards. Eve drew hers with crayons.",
+    five: "Everyone has to get past a doorkeeper to enter the movie club. Alice and Robot have real club cards. Eve drew hers with crayons.",
     student:
       "Every request goes through an [API gateway](term:api-gateway), which can check its API key and apply a [rate limit](term:rate-limit) before routing it to a service. Alice and a bot have valid keys, but Eve doesn’t.",
     expert:
@@ -56,7 +56,7 @@ export const lab: LabGuide = {
     {
       cut: ["gateway", "service"],
       text: {
-        five: "Every question goes to Gus and then to a desk. There’s no other way around a broken line.",
+        five: "Every question goes to Gus and then to a desk. If the line to that desk is cut, Gus waits a bit and says sorry.",
         student:
           "To the gateway, a cut link looks like a crashed service. It returns a 504 error for each request to that service after 1 second.",
         expert:

@@ -1,14 +1,16 @@
 /** The theater with two checks, each of which the learner puts at the gateway or at the ticket booth. */
 import { useState } from "react";
-import { Button } from "../kit/Button.tsx";
+import { Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
   Chip,
-  EDGE,
+  color,
   Emblem,
   ExampleTag,
+  Explained,
   Machine,
+  Mark,
   Person,
   SCENERY,
   SURFACE,
@@ -20,28 +22,48 @@ import { Building } from "./parts/Building.tsx";
 import { Entrance } from "./parts/Cast.tsx";
 import { problemWith, visitsWith, type Checks } from "./parts/checks.ts";
 
-const [MIDDLE, FLOOR] = [114, 212];
+const [MIDDLE, FLOOR] = [150, 272];
 const CHECKS = [
   { check: "key", emblem: "key", question: "Valid key?" },
   { check: "owner", emblem: "identification-card", question: "Your ticket?" },
 ] as const;
 const POSTS = [
-  { post: "g1", name: "Gateway" },
-  { post: "tickets", name: "Tickets" },
+  { post: "g1", name: "Gateway", y: 70 },
+  { post: "tickets", name: "Tickets", y: 118 },
 ] as const;
 const CALLERS = [
-  { id: "bot", y: 32, prize: "admission-tickets" },
-  { id: "alice", y: 100, prize: "admission-tickets" },
-  { id: "eve", y: 168, prize: "clapper-board" },
+  { id: "bot", y: 38, prize: "admission-tickets" },
+  { id: "alice", y: 126, prize: "admission-tickets" },
+  { id: "eve", y: 216, prize: "clapper-board" },
 ] as const;
 const BOOTHS = [
   { id: "tickets", y: 48, emblem: "ledger", holds: "owners" },
-  { id: "films", y: 172, emblem: "clapper-board", holds: null },
+  { id: "films", y: 226, emblem: "clapper-board", holds: null },
 ];
 
-/** Draws the machines with their checks, and where each caller ends up. */
+const wallAt = (width: number): number => 0.36 * width;
+const counterAt = (width: number): number => width - 48;
+
+/** Draws a place where a check can run. It's dashed until the learner puts the check there. */
+function Slot({ emblem, isFilled }: { readonly emblem: string; readonly isFilled: boolean }) {
+  return (
+    <Explained as={!isFilled && "Empty slot: click it to run that check at this machine"}>
+      <circle
+        r={21}
+        strokeWidth={isFilled ? 4 : 2.5}
+        strokeDasharray={isFilled ? undefined : "5 5"}
+        style={{ fill: SURFACE, stroke: color("blue") }}
+      />
+      <g opacity={isFilled ? 1 : 0.45}>
+        <Emblem name={emblem} size={isFilled ? 30 : 24} />
+      </g>
+    </Explained>
+  );
+}
+
+/** Draws the machines, and where each caller ends up. */
 function Lobby({ checks, width }: { readonly checks: Checks; readonly width: number }) {
-  const [wall, counter] = [0.36 * width, width - 48];
+  const [wall, counter] = [wallAt(width), counterAt(width)];
   const visits = visitsWith(checks);
   const forwarded = Object.values(visits).filter(({ isInside }) => isInside).length;
   return (
@@ -71,17 +93,6 @@ function Lobby({ checks, width }: { readonly checks: Checks; readonly width: num
         />
       </At>
       <ExampleTag x={wall} y={FLOOR - 26} anchor="middle" size={13} />
-      {CHECKS.map(({ check, emblem }, i) => {
-        const [x, y] = checks[check] === "g1" ? [wall, 42] : [counter, 110];
-        return (
-          checks[check] && (
-            <At key={check} x={x + 38 * i - 19} y={y}>
-              <circle r={18} strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }} />
-              <Emblem name={emblem} size={24} />
-            </At>
-          )
-        );
-      })}
       {CALLERS.map(({ id, y, prize }) => {
         const { status, isInside } = visits[id];
         const isRobbed = id === "alice" && visits.bot.status === 200;
@@ -93,6 +104,8 @@ function Lobby({ checks, width }: { readonly checks: Checks; readonly width: num
             ) : (
               <Person id={id} size={46} mood={hasPrize ? "happy" : "sad"} />
             )}
+            <Emblem name="key" x={-30} y={6} size={20} />
+            {id === "eve" && <Mark kind="cross" x={-30} y={-10} size={16} />}
             {hasPrize && <Emblem name={prize} x={28} y={2} size={32} />}
             <Chip
               y={31}
@@ -124,27 +137,27 @@ function Picture({ width }: PictureProps<null>) {
           size={14}
         />
       </g>
-      {CHECKS.map(({ check, emblem, question }, row) => (
-        <At key={check} x={width / 2 - 178} y={FLOOR + 48 + 44 * row}>
-          <Emblem name={emblem} x={16} size={28} />
-          <Text x={38} anchor="start" text={question} size={15} />
-          {POSTS.map(({ post, name }, i) => (
-            <At key={post} x={186 + 114 * i}>
-              <Button
+      {CHECKS.map(({ check, emblem, question }, i) => (
+        <g key={check}>
+          {POSTS.map(({ post, name, y }) => (
+            <At
+              key={post}
+              x={(post === "g1" ? wallAt(width) : counterAt(width)) + 46 * i - 23}
+              y={y}
+            >
+              <Pressable
                 label={`Check the ${check} at ${name}`}
-                width={108}
-                height={40}
                 onPress={() => setChecks({ ...checks, [check]: post })}
               >
-                {checks[check] === post ? (
-                  <Chip text={`at ${post}`} hue="blue" look="solid" size={14} />
-                ) : (
-                  <Text text={`at ${post}`} hue="blue" size={14} />
-                )}
-              </Button>
+                <Slot emblem={emblem} isFilled={checks[check] === post} />
+              </Pressable>
             </At>
           ))}
-        </At>
+          <At x={width / 2 - 125 + 145 * i} y={FLOOR + 42}>
+            <Emblem name={emblem} size={24} />
+            <Text x={18} anchor="start" text={question} size={14} />
+          </At>
+        </g>
       ))}
     </>
   );

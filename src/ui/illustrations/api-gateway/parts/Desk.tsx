@@ -11,18 +11,23 @@ import {
   Mark,
   Text,
   tint,
+  useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { Buckets, Meters, Windows } from "./Limiters.tsx";
 
 type Props = PictureProps<Theater>;
 
-const PATHS = ["tickets", "films"];
+const PATHS = [
+  { path: "tickets", emblem: "admission-tickets" },
+  { path: "films", emblem: "clapper-board" },
+];
 const PER_ROW = 20;
 const MOST_DOTS = 3 * PER_ROW;
 
 /** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
 function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) {
+  const { isForChild } = useEnvironment();
   const client = "eve" in visits ? "eve" : "alice";
   const visit = visits[client];
   const isRouted = visit?.status !== "silence" && visit?.forwardedAt !== undefined;
@@ -65,19 +70,23 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
         </At>
       )}
       <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />
-      {PATHS.map((path, i) => {
+      {PATHS.map(({ path, emblem }, i) => {
         const hue = isRouted && visit?.path === path ? "good" : "gray";
         const look = hue === "good" ? "solid" : "soft";
         return (
           <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
-            <Chip
-              x={-1.5 * size}
-              anchor="end"
-              text={`“/${path}”`}
-              hue={hue}
-              look={look}
-              size={size}
-            />
+            {isForChild ? (
+              <Emblem name={emblem} x={-2.6 * size} size={1.8 * size} />
+            ) : (
+              <Chip
+                x={-1.5 * size}
+                anchor="end"
+                text={`“/${path}”`}
+                hue={hue}
+                look={look}
+                size={size}
+              />
+            )}
             <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
             <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
           </At>
