@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The post office has a card for every package. That’s too many for one clerk, so each clerk gets one pile. The manager keeps a list of who has which cards.",
+    five: "Mia, Leo, and lots of visitors ask where their packages are. Every package has a card, and the clerks split up the cards. The manager knows who has which ones.",
     student:
       "A table is split across [shards](term:shard), and a directory tracks which shard owns each range. If its balancer is on, it can move ranges away from a [hot spot](term:hot-spot).",
   },
@@ -16,7 +16,7 @@ export const lab: LabGuide = {
   window: 5 * SECOND,
   stuckAfter: 1_500 * MILLISECOND,
   metrics: [
-    { type: "gauge", metric: "busiest", label: "busiest shard’s average" },
+    { type: "gauge", metric: "busiest", label: "busiest shard’s share" },
     { type: "count", events: ["moved"], label: "ranges moved" },
   ],
   alarms: [
@@ -41,7 +41,7 @@ export const lab: LabGuide = {
     {
       down: "directory",
       text: {
-        five: "The manager is asleep. You can still go to a clerk you remember, but nobody can tell you where other cards are.",
+        five: "You can still go to a clerk you remember, but only the manager can tell you where other cards are.",
         student:
           "Clients cache the ranges they’ve used and contact those shards directly. Without the [directory](term:shard-directory), they can’t look up other ranges, and no new move starts.",
         expert:
@@ -51,7 +51,7 @@ export const lab: LabGuide = {
     {
       down: "web",
       text: {
-        five: "The visitors have gone home, so the clerks only have Mia and Leo to help.",
+        five: "While the visitors nap, the clerks have only Mia and Leo to help.",
         student:
           "The website’s visitors only generate read load. Alice and Bob reach the shards and the directory on their own.",
         expert: "Only the visitors’ reads count toward capacity, so that metric gets no new data.",
@@ -131,9 +131,8 @@ export const lab: LabGuide = {
     {
       done: "crash",
       text: {
-        five: "Click the clerk that c1 is talking to. Does anyone else have that clerk’s cards?",
-        student:
-          "Click the shard that c1 is using to crash it. Can another shard answer for its keys?",
+        five: "Click the clerk who has card 80 to start a nap. Can anyone else help with that card?",
+        student: "Crash the shard that owns key 80. Can another shard answer for it?",
       },
     },
     {

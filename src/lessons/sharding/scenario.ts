@@ -104,7 +104,7 @@ function layoutOf(shards: readonly string[]) {
   return Object.fromEntries([...top, ...shards.map((id, i) => [id, positionAt(i)] as const)]);
 }
 
-const serves = ({ id, kind }: NodeSpec) => kind === SHARD || id === DIRECTORY;
+const isServer = ({ id, kind }: NodeSpec) => kind === SHARD || id === DIRECTORY;
 const latency = { type: "uniform", low: 60 * MILLISECOND, high: 120 * MILLISECOND } as const;
 
 export const scenario = lesson({
@@ -130,14 +130,14 @@ export const scenario = lesson({
     "420 = Oslo": "Oslo!",
     "420 →": "It’s in",
     reads: "questions",
-    "busiest shard’s average": "usual longest line",
+    "busiest shard’s share": "busiest clerk’s share",
     "Shard by": "Cards are",
     Range: "In order",
     Hash: "Shuffled",
   },
   ...cluster(4),
   variant: (choices) => cluster(numberOf(choices["shards"])),
-  links: (from, to) => (serves(from) || serves(to) ? { latency } : null),
+  links: (from, to) => (isServer(from) || isServer(to) ? { latency } : null),
   parameters,
   rules,
   monitors,

@@ -69,7 +69,7 @@ const { machine, action, restartTimer } = protocol<ShardingMessage, typeof logEv
     "has a move": ({ move }) => move !== null,
     "balancer on": ({ parameters }) => parameters["balancer"] === "on",
     "this round": ({ round }, load: ReceivedMessage<"Load">) => load.round === round,
-    "this move": ({ move }, moved: ReceivedMessage<"Moved">) =>
+    "is the current move": ({ move }, moved: ReceivedMessage<"Moved">) =>
       moved.move.version === move?.version,
   },
   delays: { nextPoll: () => 2.5 * SECOND, pollTimeout: () => POLL_TIMEOUT, resend: () => RESEND },
@@ -166,7 +166,7 @@ export const directoryNode = machine({
     },
     moving: {
       entry: [logOrder, sendOrder],
-      on: { Moved: { guard: "this move", target: "idle", actions: finishMove } },
+      on: { Moved: { guard: "is the current move", target: "idle", actions: finishMove } },
       after: { resend: { actions: [sendOrder, restartTimer("resend")] } },
     },
   },

@@ -48,13 +48,14 @@ const NOT_MOVING = { outgoing: null, copied: false, changes: {} };
 export const EMPTY: Stored = { ranges: [], rows: {}, version: 0, incoming: null, ...NOT_MOVING };
 
 type Request = ReceivedMessage<"ClientRequest">;
-type OfMove = Pick<ReceivedMessage<"Move">, "move">;
+type MoveMessage = Pick<ReceivedMessage<"Move">, "move">;
 
 const rangeOf = (shard: Shard, key: number | string) => rangeAt(shard.ranges, slotOf(key, shard));
 const requestOf = ({ service }: Shard) => service!.job as Request;
 const ownKeys = (shard: Shard, keys: readonly number[]) =>
   keys.filter((key) => rangeOf(shard, key));
-const leaves = (shard: Shard, key: string) => contains(shard.outgoing!.range, slotOf(key, shard));
+const isOutgoing = (shard: Shard, key: string) =>
+  contains(shard.outgoing!.range, slotOf(key, shard));
 const rowsWhere = (rows: Rows, wanted: (key: string) => boolean): Rows =>
   Object.fromEntries(Object.entries(rows).filter(([key]) => wanted(key)));
 
@@ -64,18 +65,21 @@ const { machine, action } = protocol<ShardingMessage, typeof logEvents, Shard>()
   initialContext: ({ settings }) => ({ ...EMPTY, ...settings, hits: [], queue: [], service: null }),
   durable: ["ranges", "rows", "version", "outgoing", "copied", "changes", "incoming"],
   guards: {
-    "not its key": (shard, { operation }: Request) => !rangeOf(shard, operation.key!),
+    "doesn't own the key": (shard, { operation }: Request) => !rangeOf(shard, operation.key!),
     "work is waiting": ({ queue, service }) => service === null && queue.length > 0,
     "serves a batch": ({ service }) => service!.job.type === "Read",
-    "key has left": (shard) => !rangeOf(shard, requestOf(shard).operation.key!),
-    "new write"(shard) {
+    "key has moved": (shard) => !rangeOf(shard, requestOf(shard).operation.key!),
+    "is a new write"(shard) {
       const { from, op, operation } = requestOf(shard);
       return operation.f === "write" && op > (shard.rows[operation.key!]?.writers[from] ?? 0);
     },
-    "already done": ({ version }, { move }: OfMove) => move.version <= version,
-    "its range": ({ ranges }, { move }: OfMove) => rangeAt(ranges, move.range.low) !== undefined,
-    "this move": ({ outgoing }, { move }: OfMove) => move.version === outgoing?.version,
-    "has the copy": ({ incoming }, { move }: OfMove) => move.version === incoming?.move.version,
+    "already done": ({ version }, { move }: MoveMessage) => move.version <= version,
+    "owns the range": ({ ranges }, { move }: MoveMessage) =>
+      rangeAt(ranges, move.range.low) !== undefined,
+    "is the current move": ({ outgoing }, { move }: MoveMessage) =>
+      move.version === outgoing?.version,
+    "has the copy": ({ incoming }, { move }: MoveMessage) =>
+      move.version === incoming?.move.version,
     "has a move": ({ outgoing }) => outgoing !== null,
     "copy confirmed": ({ copied }) => copied,
   },
@@ -144,14 +148,14 @@ const sendLoad = action((node, { round }: ReceivedMessage<"Poll">) => {
   node.assign({ hits: [] });
 });
 
-/** Sends the new owner those of `source`'s rows that are in the outgoing range. */
+/** Sends the rows of `source` that are in the outgoing range to the new owner. */
 function sendRows(node: ShardNode, type: "Copy" | "Handover", source: Rows): void {
   const move = node.context.outgoing!;
-  const rows = rowsWhere(source, (key) => leaves(node.context, key));
+  const rows = rowsWhere(source, (key) => isOutgoing(node.context, key));
   node.send(move.range.owner, { type, move, rows });
 }
 
-const beginMove = action((node, { move }: OfMove) => node.assign({ outgoing: move }));
+const beginMove = action((node, { move }: MoveMessage) => node.assign({ outgoing: move }));
 const sendCopy = action((node) => sendRows(node, "Copy", node.context.rows));
 
 const keepCopy = action((node, { move, rows }: ReceivedMessage<"Copy">) => {
@@ -160,7 +164,7 @@ const keepCopy = action((node, { move, rows }: ReceivedMessage<"Copy">) => {
 });
 
 /** Stops serving the outgoing range, unless that rule is off. */
-const fence = action((node, { move }: OfMove) => {
+const fence = action((node, { move }: MoveMessage) => {
   const fences = ruleOn(node.context, FENCE);
   node.assign({
     copied: true,
@@ -184,33 +188,35 @@ const takeOver = action((node, { move, rows }: ReceivedMessage<"Handover">) => {
   node.log("took-over", move);
 });
 
-const accept = action((node, { move }: OfMove) => node.reply({ type: "Accepted", move }));
+const accept = action((node, { move }: MoveMessage) => node.reply({ type: "Accepted", move }));
 
 /** Deletes the outgoing range's rows, now that the new owner has them. */
-const release = action((node, { move }: OfMove) => {
+const release = action((node, { move }: MoveMessage) => {
   const shard = node.context;
   node.assign({
     ranges: without(shard.ranges, move.range),
-    rows: rowsWhere(shard.rows, (key) => !leaves(shard, key)),
+    rows: rowsWhere(shard.rows, (key) => !isOutgoing(shard, key)),
     version: move.version,
     ...NOT_MOVING,
   });
   node.log("released", move);
 });
 
-const report = action((node, { move }: OfMove) => node.send(DIRECTORY, { type: "Moved", move }));
+const report = action((node, { move }: MoveMessage) =>
+  node.send(DIRECTORY, { type: "Moved", move }),
+);
 
 export const shardNode = machine({
   id: "shard",
   always: { guard: "work is waiting", actions: startService },
   on: {
-    ClientRequest: [{ guard: "not its key", actions: refuse }, { actions: enqueue }],
+    ClientRequest: [{ guard: "doesn't own the key", actions: refuse }, { actions: enqueue }],
     Read: { actions: [countHits, enqueue] },
     // A range can move while a request waits, so the shard checks again before it answers.
     serviceTime: [
       { guard: "serves a batch", actions: respondToBatch },
-      { guard: "key has left", actions: refuseQueued },
-      { guard: "new write", actions: [write, respond] },
+      { guard: "key has moved", actions: refuseQueued },
+      { guard: "is a new write", actions: [write, respond] },
       { actions: respond },
     ],
     Poll: { actions: sendLoad },
@@ -228,21 +234,21 @@ export const shardNode = machine({
       on: {
         Move: [
           { guard: "already done", actions: report },
-          { guard: "its range", actions: [beginMove, sendCopy] },
+          { guard: "owns the range", actions: [beginMove, sendCopy] },
         ],
       },
     },
     copying: {
       always: { guard: "copy confirmed", target: "handover" },
       on: {
-        Move: { guard: "this move", actions: sendCopy },
-        Copied: { guard: "this move", actions: [fence, handOver] },
+        Move: { guard: "is the current move", actions: sendCopy },
+        Copied: { guard: "is the current move", actions: [fence, handOver] },
       },
     },
     handover: {
       on: {
-        Move: { guard: "this move", actions: handOver },
-        Accepted: { guard: "this move", target: "serving", actions: [release, report] },
+        Move: { guard: "is the current move", actions: handOver },
+        Accepted: { guard: "is the current move", target: "serving", actions: [release, report] },
       },
     },
   },

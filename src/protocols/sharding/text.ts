@@ -5,6 +5,7 @@ import {
   formatValue,
   integerRange,
   listedValues,
+  listOf,
   workloadParameter,
   type LogEvents,
   type Micros,
@@ -30,7 +31,7 @@ export const logEvents = {
     weight: "detail",
   }),
   "reads-ended": (web, { shard, answered, failed, waited }: LookupResult) => ({
-    eli5: `${web} asked ${shard} about some cards and got ${failed > 0 ? "fewer answers than it wanted" : "a reply"}.`,
+    eli5: `${web} asked ${shard} about some cards and ${failed > 0 ? "didn’t get every answer" : "got a reply"}.`,
     expert: `After ${formatSpan(waited)}, ${web}’s reads at ${shard} end: ${answered} answered, ${failed} failed.`,
     weight: "detail",
   }),
@@ -65,7 +66,7 @@ export const logEvents = {
     weight: "detail",
   }),
   moved: (dir, { range, version }: Move) => ({
-    eli5: `${dir} corrects the list: ${range.owner} has the cards ${formatRange(range)}.`,
+    eli5: `${dir} updates the list: ${range.owner} has cards ${formatRange(range)}.`,
     expert: `Version ${version} of the map gives ${formatRange(range)} to ${range.owner}.`,
     source: SPANNER,
     weight: "turn",
@@ -102,11 +103,11 @@ export const staleRead = (client: NodeId) => ({
 
 export const results = {
   twoOwners: (shards: readonly NodeId[], range: Range) => ({
-    eli5: `${shards.join(" and ")} are both in charge of cards ${formatRange(range)}. They could give different answers.`,
-    expert: `${shards.join(" and ")} both own ${formatRange(range)}, so a write to one doesn’t reach the other.`,
+    eli5: `${listOf(shards)} are both in charge of cards ${formatRange(range)}. They could give different answers.`,
+    expert: `${listOf(shards)} both own ${formatRange(range)}, so a write to one doesn’t reach the other.`,
   }),
   lost: (shard: NodeId, key: string, last: string, found: string) => ({
-    eli5: `Card ${key} should say ${last}, but at ${shard} it says ${found}.`,
+    eli5: `Card ${key} should say ${last}, but ${shard}’s card says ${found}.`,
     expert: `The last write set ${key} to ${last}, but ${shard} has ${found}.`,
   }),
   moveStuck: (shard: NodeId, target: NodeId, since: Micros) => ({
@@ -125,7 +126,7 @@ export const rules: readonly Rule[] = [
   {
     id: SPLIT,
     label: "split a hot range",
-    eli5: "A busy clerk gives away part of a box of cards. Giving away the whole box would just make another clerk too busy.",
+    eli5: "A busy clerk gives away part of a pile of cards. Giving away the whole pile would just make another clerk too busy.",
     expert:
       "The balancer can split a range and move one part. Without this rule, it can only move whole ranges, so a hot range keeps its shard hot.",
     source: SLICER,
