@@ -54,7 +54,7 @@ export const lab: LabGuide = {
     {
       down: "membership",
       text: {
-        five: "Teacher keeps the list of friends and is asleep, so no one can come or go. Mia and Ben can still figure out who has each book.",
+        five: "Teacher keeps the list of friends, so no one can come or go during her nap. Mia and Ben can still figure out who has each book.",
         student:
           "Clients compute each key’s owner themselves, so requests don’t go through the Registry. While it’s down, no server can join or leave.",
         expert:
@@ -99,6 +99,16 @@ export const lab: LabGuide = {
           "With [mod N](term:mod-n), a key’s owner is its hash modulo the number of servers. Changing N changes the owner of most keys.",
         expert:
           "[Mod N](term:mod-n) is balanced but not monotone. Going from N to N + 1 servers moves N/(N + 1) of the keys on average.",
+      },
+    },
+    {
+      settings: { placement: "ring", virtual: "1" },
+      text: {
+        five: "Each friend has just one seat. A friend with a long part of the table can get way too many books.",
+        student:
+          "With one position each, the servers’ arcs can differ a lot in length, and so can their loads. More [virtual nodes](term:virtual-node) even them out.",
+        expert:
+          "With one position per server, the longest of N arcs covers about (ln N)/N of the ring. A server that leaves hands its whole arc to one successor.",
       },
     },
     {
@@ -151,7 +161,7 @@ export const lab: LabGuide = {
     {
       done: "set placement ring then set virtual 1",
       text: {
-        five: "Go back to “Round table.” Under “More tools,” set “Virtual nodes” to 1. Are the piles still fair?",
+        five: "Go back to “Round table.” Then give each friend just one hat (“Virtual nodes,” under “More tools”). Is it still fair?",
         student:
           "Go back to Hash ring and set “Virtual nodes” to 1 under “More tools.” How uneven does the load get?",
       },

@@ -48,7 +48,7 @@ function nodesFor(members: number, keys: number) {
   });
 }
 
-/** The canvas seats the servers around the ring, so these hints matter mostly for the corners of the other nodes. */
+/** The canvas places the servers around the ring itself, so this layout mainly picks corners for the other nodes. */
 function layoutFor(servers: readonly NodeId[]): Readonly<Record<NodeId, Position>> {
   return {
     ...circleLayout(servers, { x: 0.5, y: 0.5, rx: 0.3, ry: 0.4 }),
@@ -90,7 +90,8 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       "Who has which recipe?": "Who has which book?",
       "Where does each server sit?": "Where does each friend sit?",
       partition: "wall",
-      "max load ÷ mean": "tallest pile ÷ fair pile",
+      spare: "at home",
+      "spare server": "friend at home",
       Placement: "Book rule",
       "Hash ring": "Round table",
       "Mod N": "Rhyme",

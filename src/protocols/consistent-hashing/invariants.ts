@@ -37,10 +37,10 @@ const KEY_LOSS_EVENTS: ReadonlySet<TraceEvent["type"]> = new Set([
 ]);
 
 /** Returns the keys that are neither on a disk nor in flight. */
-function missing(world: World): readonly string[] {
-  const here = new Set<string>(traveling(world));
-  for (const node of nodesIn(world)) for (const key of Object.keys(storeOf(node))) here.add(key);
-  return keysUpTo(keysIn(world)).filter((key) => !here.has(key));
+function lostKeys(world: World): readonly string[] {
+  const present = new Set<string>(traveling(world));
+  for (const node of nodesIn(world)) for (const key of Object.keys(storeOf(node))) present.add(key);
+  return keysUpTo(keysIn(world)).filter((key) => !present.has(key));
 }
 
 /** Every key is on a disk or in flight. */
@@ -55,7 +55,7 @@ export const noKeyLost = defineInvariant<null>({
         KEY_LOSS_EVENTS.has(type) &&
         (type !== "persist" || node?.spec.kind === NODE || where === null),
     );
-    const lost = cause ? missing(world) : [];
+    const lost = cause ? lostKeys(world) : [];
     if (!cause || lost.length === 0) return null;
     const names = lost.slice(0, 3).join(", ");
     return violated({
@@ -80,7 +80,7 @@ interface Lookups {
   readonly open: ReadonlyMap<NodeId, Acknowledged>;
 }
 
-const FIRST: Acknowledged = { version: 1, event: 0 };
+const INITIAL_VERSION: Acknowledged = { version: 1, event: 0 };
 
 /**
  * A read of a stored key returns a version at least as new as any that a client had seen when the read began, and a write
@@ -92,14 +92,14 @@ export const lookupsFind = defineInvariant<Lookups>({
   on: {
     call(state, { node, data: { operation } }) {
       if (operation.key === undefined) return state;
-      const floor = state.known.get(operation.key) ?? FIRST;
+      const floor = state.known.get(operation.key) ?? INITIAL_VERSION;
       return { ...state, open: new Map(state.open).set(node, floor) };
     },
-    return: returned,
+    return: checkLookup,
   },
 });
 
-function returned(
+function checkLookup(
   state: Lookups,
   event: ObservedEvent<"return">,
   world: World,
@@ -111,9 +111,9 @@ function returned(
   if (data.outcome !== "ok" || key === undefined || !(number >= 1 && number <= keysIn(world)))
     return state;
   const version = Number(data.data?.["version"] ?? 0);
-  const floor = state.open.get(who) ?? FIRST;
+  const floor = state.open.get(who) ?? INITIAL_VERSION;
   if (f === "read" ? version >= floor.version : version > floor.version)
-    return version > (state.known.get(key) ?? FIRST).version
+    return version > (state.known.get(key) ?? INITIAL_VERSION).version
       ? { ...state, known: new Map(state.known).set(key, { version, event: id }) }
       : state;
   const at = formatSeconds(time);
@@ -137,11 +137,11 @@ function returned(
 export function changedMember({
   before,
   now,
-}: Change): { came: NodeId | null; went: NodeId | null } | null {
+}: Change): { joined: NodeId | null; left: NodeId | null } | null {
   if (before === null || !samePlacement(before, now)) return null;
   return {
-    came: now.members.find((member) => !before.members.includes(member)) ?? null,
-    went: before.members.find((member) => !now.members.includes(member)) ?? null,
+    joined: now.members.find((member) => !before.members.includes(member)) ?? null,
+    left: before.members.find((member) => !now.members.includes(member)) ?? null,
   };
 }
 
@@ -188,12 +188,12 @@ export const monotone = defineMonitor<Moves>({
       const placement = placementIn(settings);
       return placement === state.placement ? state : { ...state, placement, result: HOLDS };
     },
-    send: { Transfer: transferred },
+    send: { Transfer: checkTransfer },
   },
   check: ({ result }) => result,
 });
 
-function transferred(
+function checkTransfer(
   state: Moves,
   { change, keys }: Transfer,
   event: ObservedEvent<"send">,
@@ -209,8 +209,8 @@ function transferred(
   const delta = changedMember(change);
   const guaranteed = guaranteesMonotonicity(change);
   if (delta === null) return next;
-  if (event.peer === delta.came || event.node === delta.went) return next;
-  const evidence = misdirectedTransfer(event, epoch, keys.length, delta.came);
+  if (event.peer === delta.joined || event.node === delta.left) return next;
+  const evidence = misdirectedTransfer(event, epoch, keys.length, delta.joined);
   const why =
     placement === "jump"
       ? "with jump hash, other keys stay only if the last server leaves"
@@ -222,10 +222,10 @@ function misdirectedTransfer(
   { node: from, peer: to, cause, id }: ObservedEvent<"send">,
   epoch: number,
   keys: number,
-  came: NodeId | null,
+  joined: NodeId | null,
 ): ViolationEvidence {
   return {
-    ...verdicts.needlessMove(keys, from, to, came, epoch),
+    ...verdicts.needlessMove(keys, from, to, joined, epoch),
     nodes: [from, to],
     events: [cause, id],
   };
@@ -246,7 +246,7 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
     stateName(state, { node }, world) {
       // Check once per change, when the last node settles.
       if (world.node(node).spec.kind !== MEMBERSHIP || unsettledIn(world).length > 0) return state;
-      const result = overloaded(world);
+      const result = checkLoad(world);
       return result === state.result ? state : { ...state, result };
     },
   },
@@ -258,7 +258,7 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
     if (!changeIn(world)) return notChecked("the membership service hasn’t started");
     if (unsettledIn(world).length > 0) return notChecked("keys are still moving");
     const { placement } = changeIn(world).now;
-    const evidence = placement === "bounded" ? null : overload(world);
+    const evidence = placement === "bounded" ? null : findOverload(world);
     return evidence
       ? notChecked(`${PLACEMENT_NAMES[placement]} has no bound`, evidence.expert)
       : result;
@@ -266,7 +266,7 @@ export const loadBound = defineMonitor<Pick<Moves, "placement" | "result">>({
 });
 
 /** Finds a node with more than ⌈c·K/N⌉ keys. */
-function overload(world: World): ViolationEvidence | null {
+function findOverload(world: World): ViolationEvidence | null {
   const { bound, members } = changeIn(world).now;
   const most = boundedCapacity(bound, keysIn(world), members.length);
   const over = nodesIn(world).find((node) => Object.keys(storeOf(node)).length > most);
@@ -276,8 +276,8 @@ function overload(world: World): ViolationEvidence | null {
   return { ...verdicts.overloaded(id, count, most), nodes: [id], events: [] };
 }
 
-function overloaded(world: World): CheckResult {
-  const evidence = overload(world);
+function checkLoad(world: World): CheckResult {
+  const evidence = findOverload(world);
   if (!evidence) return HOLDS;
   const { placement } = changeIn(world).now;
   return placement === "bounded"

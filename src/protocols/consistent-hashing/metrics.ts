@@ -58,7 +58,7 @@ interface Moves {
 /** Returns the number of members, including the one that joins or leaves, or null if none does. */
 function largerOf(change: Change): number | null {
   const delta = changedMember(change);
-  if (delta === null || (delta.came ?? delta.went) === null) return null;
+  if (delta === null || (delta.joined ?? delta.left) === null) return null;
   return Math.max(change.before!.members.length, change.now.members.length);
 }
 

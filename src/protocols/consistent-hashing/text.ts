@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
-import { formatSeconds, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
+import { formatSeconds, listOf, plural, type LogEvents, type Micros, type NodeId } from "#sdk";
 import { PLACEMENT_NAMES, type Placement } from "./placement.ts";
+import { firstValue } from "./values.ts";
 
 // The child's text follows the lesson's story, in which friends take care of books.
 
@@ -27,19 +28,19 @@ type Epoch = Pick<ViewChangeData, "epoch">;
 
 const keyCount = (count: number): string => plural(count, "{n} key", "{n} keys");
 const bookCount = (count: number): string => plural(count, "{n} book", "{n} books");
-/** Returns “book 12” for `k12`. */
-const book = (key: string): string => `book ${key.replace(/^k/, "")}`;
+/** Returns “mango book” for `k12`. */
+const book = (key: string): string => `${firstValue(key)} book`;
 
 export const logEvents = {
   // Storage nodes.
   gives: (n, { keys, to, keeps }: HandoffData) => ({
-    eli5: `${n} sends ${bookCount(keys)} to ${to.join(", ")}.`,
-    expert: `${n} sends ${keyCount(keys)} to ${to.join(", ")} and ${keeps ? "keeps its own data until the transfer is acknowledged" : "deletes its own data immediately"}.`,
+    eli5: `${n} sends ${bookCount(keys)} to ${listOf(to)}.`,
+    expert: `${n} sends ${keyCount(keys)} to ${listOf(to)}, and it ${keeps ? "keeps its own data until the transfer is acknowledged" : "deletes its own data immediately"}.`,
     source: "Karger et al. 1997; DeCandia et al. 2007 §4.9",
   }),
   waits: (n, { from }: { readonly from: readonly NodeId[] }) => ({
-    eli5: `${n} is waiting for books from ${from.join(", ")}.`,
-    expert: `${n} expects keys from ${from.join(", ")}. Until they arrive, it answers requests for them with “Moving.”`,
+    eli5: `${n} is waiting for books from ${listOf(from)}.`,
+    expert: `${n} expects keys from ${listOf(from)}. Until they arrive, it answers requests for them with “Moving.”`,
     source: "DeCandia et al. 2007 §4.9",
   }),
   received: (n, { keys, from }: Keys & { readonly from: NodeId; readonly left: number }) => ({
@@ -139,7 +140,7 @@ export const verdicts = {
     expert: `${plural(count, "{n} key is", "{n} keys are")} neither on a disk nor in flight at ${formatSeconds(time)}: ${names}${count > 3 ? ", …" : "."}`,
   }),
   wroteElsewhere: (who: string, key: string, at: string, version: number, least: number) => ({
-    eli5: `${who} wrote in the wrong copy of ${book(key)}.`,
+    eli5: `${who} wrote in the wrong copy of the ${book(key)}.`,
     expert: `${who}’s write to ${key} was acknowledged at ${at} as version ${version}, but version ${least} was acknowledged before it began.`,
   }),
   keyNotFound: (who: string, key: string, isThere: boolean, at: string, least: number) => ({
@@ -147,12 +148,12 @@ export const verdicts = {
     expert: `${who}’s read of ${key} returned “no such key” at ${at}, but version ${least} ${isThere ? "is stored" : "was stored earlier and is now lost"}.`,
   }),
   staleRead: (who: string, key: string, version: number, at: string, least: number) => ({
-    eli5: `${who} got an old copy of ${book(key)}, without the newest writing.`,
+    eli5: `${who} got an old copy of the ${book(key)}, without the newest writing.`,
     expert: `${who} read version ${version} of ${key} at ${at}, but a client saw version ${least} before the read began.`,
   }),
-  needlessMove: (keys: number, from: string, to: string, came: string | null, epoch: number) => ({
+  needlessMove: (keys: number, from: string, to: string, joined: string | null, epoch: number) => ({
     eli5: `${from} sends ${bookCount(keys)} to ${to}, even though neither friend is coming or going.`,
-    expert: `${from} sends ${keyCount(keys)} to ${to} in view ${epoch}, although ${came ? `the server that joined is ${came}` : `${from} isn’t leaving`}.`,
+    expert: `${from} sends ${keyCount(keys)} to ${to} in view ${epoch}, although ${joined ? `the server that joined is ${joined}` : `${from} isn’t leaving`}.`,
   }),
   overloaded: (id: string, count: number, most: number) => ({
     eli5: `${id} has ${count} books, but only ${most} fit on a shelf.`,
