@@ -5,7 +5,7 @@ import { scenario } from "./scenario.ts";
 
 test.each([
   ["2-straggler", 1.4, "library", "leaves.1.isSlow", true],
-  ["5-challenge", 0.9, "library", "leaves.0.roundTrip", 280_000],
+  ["5-challenge", 0.9, "library", "leaves.0.roundTrip", 380_000],
   ["7-deadline", 3.3, "library", "waits.1.answered", null],
   ["8-counted-twice", 1.5, "library", "waits.2.isCountedTwice", true],
   ["4-one-leaf", 358.8, "tail", "percentiles.length", 100],

@@ -10,7 +10,7 @@ const noDeadline = {
 
 export const lab: LabGuide = {
   about: {
-    five: "Alice asks the librarian for the best books about cats. The librarian sends a helper to each shelf, so one sleepy helper can keep Alice waiting.",
+    five: "Alice asks Fay the librarian for books about cats, owls, and ships. Fay sends a helper to each shelf, so one sleepy helper can keep Alice waiting.",
     student:
       "In a [scatter-gather](term:scatter-gather) search, the root queries the shards in parallel and merges their results. Each shard is stored on two leaf servers, and the slowest shard sets the latency, unless a deadline ends the wait.",
   },

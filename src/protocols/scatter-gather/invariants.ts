@@ -25,11 +25,13 @@ export const honestResult = defineInvariant<null>({
       ClientReply(_, { value }, { id }, world) {
         const { word, shards, searched, missing } = roots.getContext(world.node(ROOT))!;
         const answered = shardsUpTo(shards).filter((shard) => !missing.includes(shard));
-        const right = bestScores(answered, word);
-        const proof = { nodes: [ROOT], events: [id] };
+        const expected = bestScores(answered, word);
+        const evidence = { nodes: [ROOT], events: [id] };
         if (searched !== answered.length)
-          return violated({ ...verdicts.miscounted(searched, answered.length), ...proof });
-        return value === right ? null : violated({ ...verdicts.wrongHits(right), ...proof });
+          return violated({ ...verdicts.miscounted(searched, answered.length), ...evidence });
+        return value === expected
+          ? null
+          : violated({ ...verdicts.wrongHits(expected), ...evidence });
       },
     },
   },

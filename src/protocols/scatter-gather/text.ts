@@ -1,5 +1,6 @@
 /** The text that this protocol shows to learners. */
 import {
+  listOf,
   plural,
   workloadParameter,
   integerRange,
@@ -14,7 +15,7 @@ import { COUNT_ONCE, DEADLINE, HEDGE } from "./settings.ts";
 
 const source = "Dean & Barroso 2013";
 
-interface OfShard {
+interface ShardDetails {
   readonly shard: number;
 }
 
@@ -24,7 +25,7 @@ export const logEvents = {
     expert: `The root sends the query “${word}” to ${plural(shards, "{n} leaf", "{n} leaves")}.`,
     source,
   }),
-  stalled: (leaf, { shard }: OfShard) => ({
+  stalled: (leaf, { shard }: ShardDetails) => ({
     eli5: `${leaf} dozes off at shelf ${shard}.`,
     expert: `${leaf} is slow, so its response for shard ${shard} takes an extra second.`,
     source,
@@ -41,11 +42,11 @@ export const logEvents = {
         : `Time’s up! The librarian gives Alice the best books from ${searched} of the shelves.`,
     expert:
       searched === shards
-        ? `The root has counted enough responses, so it replies with the scores ${scores}.`
+        ? `The root has counted enough responses, so it replies with the scores ${listOf(scores.split(" "))}.`
         : `At the deadline, the root replies with a partial result: ${searched} of ${plural(shards, "{n} shard", "{n} shards")}.`,
     source,
   }),
-  discarded: (_, { shard }: OfShard) => ({
+  discarded: (_, { shard }: ShardDetails) => ({
     eli5: `Books from shelf ${shard} arrive, but the librarian no longer needs them.`,
     expert: `The root discards a response for shard ${shard} that it no longer needs.`,
     weight: "detail",
@@ -78,9 +79,9 @@ export const verdicts = {
     eli5: `The librarian says that ${said} shelves were searched, but she only heard about ${answered}.`,
     expert: `The root claims to have searched ${said} shards, but it has hits from only ${answered}.`,
   }),
-  wrongHits: (right: string) => ({
+  wrongHits: (expected: string) => ({
     eli5: "The librarian didn’t pick the best books that her helpers found.",
-    expert: `The best scores in the searched shards are ${right}, but the root returned different ones.`,
+    expert: `The best scores in the searched shards are ${expected}, but the root returned different ones.`,
   }),
   notAsked: (shard: number, replica: string) => ({
     eli5: `The librarian gives up on shelf ${shard}. She never asked ${replica}, who knows that shelf too.`,
@@ -161,7 +162,7 @@ export const parameters: readonly Parameter[] = [
     id: "hedge-after",
     label: "Hedge delay",
     help: "How long the root waits before it asks the second replica. A delay that’s shorter than a normal round trip hedges every query.",
-    values: values("250 ms", "50 ms", "350 ms", "500 ms"),
+    values: values("250 ms", "50 ms", "300 ms", "350 ms", "400 ms", "450 ms", "500 ms"),
     range: { min: "1ms", max: "3s" },
   },
   {

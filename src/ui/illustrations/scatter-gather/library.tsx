@@ -112,7 +112,7 @@ interface LeavesProps extends PictureProps<Library> {
 
 function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
   const { leaves, waits, began, hedged, waited } = facts;
-  const { you, isLab } = useEnvironment();
+  const { you, isLab, isForChild } = useEnvironment();
   // A learner who plays the root sees the leaves' state only after the last decision, when a long search is over.
   const isHidden = you !== null && (waited ?? 0) < LATE;
   const isWide = width > 500;
@@ -144,6 +144,8 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
       ? original !== null && !waits.at(i - 1)?.isCountedTwice
       : original !== null && original === answered && !isSpareAsked;
     const isFar = leaf.roundTrip >= 1e6;
+    const trip = isFar ? seconds(leaf.roundTrip) : `${leaf.roundTrip / 1e3} ms`;
+    const pace = isFar ? "slow" : "quick";
     const [tripX, tripY] = along(...ends, 0.72);
     // Books go on top of an envelope that they pass, and only the leading response shows its books.
     flying.sort(
@@ -178,7 +180,7 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           <Chip
             x={tripX}
             y={tripY}
-            text={`${isFar ? seconds(leaf.roundTrip) : `${leaf.roundTrip / 1e3} ms`}${isWide ? "\nround trip" : ""}`}
+            text={isForChild ? pace : `${trip}${isWide ? "\nround trip" : ""}`}
             hue={isFar ? "warning" : "gray"}
             size={isWide ? 16 : 13}
           />
@@ -384,7 +386,7 @@ function Librarian({
   readonly mindsWaste: boolean;
 }) {
   const { began, ended, deadline, waits } = facts;
-  const { you, nodeOf, isForChild } = useEnvironment();
+  const { you, nodeOf } = useEnvironment();
   const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
   const isWorried =
@@ -412,11 +414,7 @@ function Librarian({
         strokeWidth={2}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      <Text
-        y={-14}
-        text={you === "root" ? "You" : isForChild ? "Librarian" : "root"}
-        size={size > 70 ? 16 : 13}
-      />
+      <Text y={-14} text={you === "root" ? "You" : "root"} size={size > 70 ? 16 : 13} />
       {deadline !== null && elapsed > 0.65 * deadline && (
         <Explained
           as="Deadline: when the root stops waiting"
