@@ -2,9 +2,9 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "The animals keep addresses on notes. You tell a few animals when you move, and your friends ask a few. If they ask enough, one will have your new address.",
+    five: "The animals keep two addresses on notes: a home city and an office. You tell a few animals when you move, and your friends ask a few.",
     student:
-      "Each key is stored on N of the nodes. A write waits for W of them, and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
+      "Each key is stored on N nodes (3 by default). A write waits for W of them (2 by default), and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
     expert:
       "A leaderless, Dynamo-style store with last-write-wins timestamps. Any of a key’s N replicas can coordinate a request, and strict [quorums intersect](term:quorum-intersection) if R + W > N.",
   },
@@ -31,6 +31,15 @@ export const lab: LabGuide = {
           "With a [sloppy quorum](term:sloppy-quorum), other nodes stand in for unreachable replicas. More requests can succeed, but a read and a write no longer have to share a node.",
         expert:
           "A [sloppy quorum](term:sloppy-quorum) takes stand-ins from the preference list after 0.6 s. An acknowledged write is on W disks, but a read can miss it until [hinted handoff](term:hinted-handoff) finishes.",
+      },
+    },
+    {
+      settings: { n: "3", r: "3" },
+      down: "replica",
+      text: {
+        five: "Three animals keep each address, and the kids want to hear from all three. One sleepy animal can stop the whole thing.",
+        student:
+          "With R = N, a read needs every one of the key’s replicas, so one crash blocks all reads of that node’s keys. A write still needs W replicas.",
       },
     },
     {

@@ -157,7 +157,7 @@ function blockedBy(world: World, id: NodeId): string | null {
   return null;
 }
 
-/** A client picks coordinators at random, so it may lose an operation at each node, and a few more when it retries them. */
+/** A client picks coordinators at random, so it might lose an operation at each node, and a few more when it retries them. */
 function servedWithin({ parameters: { servers, workload } }: Settings): number {
   return (numberOf(servers) + 2) * (client.timeout + scaleByWorkload(client.thinkHigh, workload));
 }
@@ -212,6 +212,14 @@ export const scenario = lesson({
     "the order": "the card",
     stale: "old news",
     "Outcome unknown": "Not sure",
+    Saving: "Moving to",
+    Saved: "Moved to",
+    "Saving office": "New office:",
+    "Saved office =": "New office:",
+    "Read office =": "Office:",
+    saved: "written down",
+    "Timed out": "No answer",
+    "ship it": "mail it",
     spare: "helper",
     "W =": "tell",
     "R =": "ask",

@@ -2,6 +2,7 @@
 import {
   formatSeconds,
   formatValue,
+  listOf,
   plural,
   type LogEvents,
   type Micros,
@@ -40,8 +41,6 @@ interface Update extends KeyValue {
 const PUT = "DeCandia 2007 §4.5";
 const SLOPPY = "DeCandia 2007 §4.6";
 
-const names = (nodes: readonly NodeId[]): string => nodes.join(", ");
-
 export const logEvents = {
   "read-done": (
     n,
@@ -49,20 +48,20 @@ export const logEvents = {
   ) => {
     if (stale.length === 0)
       return {
-        eli5: `${n} checks the notes from ${names(from)} and tells ${client}, “${formatValue(value)}.”`,
-        expert: `${n} returns ${key} = ${formatValue(value)} to ${client}. R = ${need}, and the responses from ${names(from)} agree.`,
+        eli5: `${n} checks the notes from ${listOf(from)} and tells ${client}, “${formatValue(value)}.”`,
+        expert: `${n} returns ${key} = ${formatValue(value)} to ${client}. R = ${need}, and the responses from ${listOf(from)} agree.`,
         source: PUT,
         weight: "detail",
       };
     return {
-      eli5: `The notes don’t match! ${names(stale)} had an old one. ${n} picks the newest and tells ${client}, “${formatValue(value)}.”`,
-      expert: `${n} returns ${key} = ${formatValue(value)} to ${client}, the newest of R = ${need} responses (${names(from)}). ${names(stale)} had an older version.`,
+      eli5: `The notes don’t match! ${listOf(stale)} had an old one. ${n} picks the newest and tells ${client}, “${formatValue(value)}.”`,
+      expert: `${n} returns ${key} = ${formatValue(value)} to ${client}, the newest of R = ${need} responses (${from.join(", ")}). ${listOf(stale)} had an older version.`,
       source: PUT,
     };
   },
   "write-done": (n, { key, value, from, client, need }: Done) => ({
-    eli5: `${names(from)} wrote down ${formatValue(value)}. That’s enough, so ${n} tells ${client}, “Got it!”`,
-    expert: `${n} acknowledges ${key} = ${formatValue(value)} to ${client}, because W = ${need} nodes have it on disk (${names(from)}).`,
+    eli5: `${listOf(from)} wrote down ${formatValue(value)}. That’s enough, so ${n} tells ${client}, “Got it!”`,
+    expert: `${n} acknowledges ${key} = ${formatValue(value)} to ${client}, because W = ${need} nodes have it on disk (${from.join(", ")}).`,
     source: PUT,
     weight: "detail",
   }),
@@ -79,11 +78,11 @@ export const logEvents = {
     weight: "turn",
   }),
   "asked-again": (n, { key, f, silent }: Silence) => ({
-    eli5: `${n} hasn’t heard from ${names(silent)} and calls again.`,
+    eli5: `${n} hasn’t heard from ${listOf(silent, "or")}, so it calls again.`,
     expert:
       f === "write"
-        ? `${n} resends the write of ${key} to ${names(silent)} and keeps a hint for each. The quorum is strict, or no stand-ins are left.`
-        : `${n} resends the read of ${key} to ${names(silent)}. The quorum is strict, or no stand-ins are left.`,
+        ? `${n} resends the write of ${key} to ${listOf(silent)} and keeps a hint for each. The quorum is strict, or no stand-ins are left.`
+        : `${n} resends the read of ${key} to ${listOf(silent)}. The quorum is strict, or no stand-ins are left.`,
     source: SLOPPY,
   }),
   "stand-ins-asked": (
@@ -92,9 +91,9 @@ export const logEvents = {
   ) => ({
     eli5:
       f === "write"
-        ? `${n} can’t reach ${names(silent)}, and leaves a message with ${names(standIns)} instead.`
-        : `${n} can’t reach ${names(silent)}, and asks ${names(standIns)} instead.`,
-    expert: `Sloppy quorum: ${names(silent)} didn’t respond in time, so ${n} contacts ${names(standIns)}, next on the preference list of ${key}.`,
+        ? `${n} can’t reach ${listOf(silent, "or")}, so it leaves a message with ${listOf(standIns)} instead.`
+        : `${n} can’t reach ${listOf(silent, "or")}, so it asks ${listOf(standIns)} instead.`,
+    expert: `Sloppy quorum: ${listOf(silent)} didn’t respond in time, so ${n} contacts ${listOf(standIns)}, next on the preference list of ${key}.`,
     source: SLOPPY,
     weight: "turn",
   }),
@@ -138,19 +137,19 @@ export const invariantInfo = {
   quorumIntersection: {
     id: "overlap",
     title: "Quorums overlap",
-    eli5: "If R + W is more than N, every read reaches a replica that got each acknowledged write.",
+    eli5: "If you tell enough animals and ask enough, someone you ask has the news.",
     source: "Gifford 1979; DeCandia 2007 §4.5",
   },
   lastWriteStays: {
     id: "last-write",
     title: "Reads see the last write",
-    eli5: "If R + W is more than N and the clocks agree, a read returns the last acknowledged write or a newer one.",
+    eli5: "If the animals’ clocks match, too, you hear the newest address.",
     source: "Lamport 1986, regular register; DeCandia 2007 §6, last write wins",
   },
   readRepaired: {
     id: "read-repaired",
     title: "Read repair",
-    eli5: "A replica that responds with an old value gets the new one right away.",
+    eli5: "An animal who answers from an old note gets the news right away.",
     source: "DeCandia 2007 §5",
   },
 };

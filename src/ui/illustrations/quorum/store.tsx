@@ -51,7 +51,7 @@ function Replica({
   const hint =
     isLab && owes.length > (isRoomy ? 2 : 1)
       ? `${owes.length} hints`
-      : `${isRoomy && !isForChild ? "hint " : ""}${isForChild ? "to" : "for"} ${owes.join(" ")}`;
+      : `${isRoomy && !isForChild ? "hint " : ""}${isForChild ? "to" : "for"} ${owes.join(", ")}`;
   const hasHint = owes.length > 0 && (isStandIn || isLab);
   const note = hasHint
     ? hint
@@ -87,7 +87,7 @@ function Replica({
             />
             <Explained
               as={hasHint && "Hint: a copy that’s held for a replica that hasn’t responded"}
-              forChild={hasHint && "Note: who this card is for"}
+              forChild={hasHint && "Yellow tag: who the message is for"}
             >
               {hasHint && !isLab && (
                 <path
@@ -289,9 +289,11 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           x={width / 2}
           y={height - (isWide ? 16 : 13)}
           text={
-            isWide && facts.home
+            isWide && facts.home && !isForChild
               ? "The city’s last successful write, then its latest requests. The other key isn’t shown."
-              : "Only the city’s copies and requests are shown."
+              : isForChild
+                ? "These notes show the city, but not the office."
+                : "Only the city’s copies and requests are shown."
           }
           hue="gray"
           size={13}
