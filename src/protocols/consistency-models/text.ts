@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatValue,
+  listOf,
   plural,
   type LogEvents,
   type NodeId,
@@ -51,11 +52,11 @@ function format({ key, value }: Write): string {
 }
 
 function formatAll(writes: readonly Write[]): string {
-  return writes.map(format).join(", ");
+  return listOf(writes.map(format));
 }
 
 function formatValues(writes: readonly Write[]): string {
-  return writes.map(({ value }) => formatValue(value)).join(" and ");
+  return listOf(writes.map(({ value }) => formatValue(value)));
 }
 
 export function formatVector(vector: VersionVector): string {
@@ -72,18 +73,18 @@ export const logEvents = {
   }),
   delivered: (n, { what, upTo }: { readonly what: readonly string[]; readonly upTo: number }) => ({
     eli5: `${n} is all caught up through number ${upTo}.`,
-    expert: `${n} delivers ${what.join(", ")}. It’s now up to number ${upTo}.`,
+    expert: `${n} delivers ${listOf(what)}. It’s now up to number ${upTo}.`,
     source: BROADCAST,
     weight: "detail",
   }),
   waits: (n, { index, missing }: Early) => ({
-    eli5: `${n} gets number ${index} too soon, so it waits for ${missing.join(", ")}.`,
-    expert: `${n} holds back number ${index} until it delivers ${missing.join(", ")}.`,
+    eli5: `${n} gets number ${index} too soon, so it waits for ${listOf(missing)}.`,
+    expert: `${n} holds back number ${index} until it delivers ${listOf(missing)}.`,
     source: BROADCAST,
   }),
   "out-of-turn": (n, { index, what, missing }: Early) => ({
-    eli5: `${n} lets number ${index} cut in line ahead of ${missing.join(", ")}.`,
-    expert: `With total order off, ${n} applies number ${index} (${what}) before ${missing.join(", ")}.`,
+    eli5: `${n} lets number ${index} cut in line ahead of ${listOf(missing)}.`,
+    expert: `With total order off, ${n} applies number ${index} (${what}) before ${listOf(missing)}.`,
     source: BROADCAST,
     weight: "turn",
   }),
@@ -91,8 +92,8 @@ export const logEvents = {
     n,
     { to, from }: { readonly to: readonly NodeId[]; readonly from: number },
   ) => ({
-    eli5: `${n} hasn’t heard back from ${to.join(", ")}, so it sends the notes again.`,
-    expert: `${n} resends the unacknowledged entries to ${to.join(", ")}, starting at number ${from}.`,
+    eli5: `${n} hasn’t heard back from ${listOf(to, "or")}, so it sends the notes again.`,
+    expert: `${n} resends the unacknowledged entries to ${listOf(to)}, starting at number ${from}.`,
     source: BROADCAST,
     weight: "detail",
   }),
@@ -115,18 +116,18 @@ export const logEvents = {
   }),
   "lacks-causes": (n, { origin, missing, ...write }: WithoutCauses) => ({
     eli5: `${n} gets ${formatValue(write.value)}, but waits for the news that came before it.`,
-    expert: `${n} holds back ${format(write)} from ${origin}, because it depends on ${missing.join(", ")}.`,
+    expert: `${n} holds back ${format(write)} from ${origin}, because it depends on ${listOf(missing)}.`,
     source: CAUSAL_MEMORY,
   }),
   "too-early": (n, { origin, missing, ...write }: WithoutCauses) => ({
     eli5: `${n} writes down ${formatValue(write.value)} without waiting for the news that came before it.`,
-    expert: `With causal delivery off, ${n} applies ${format(write)} from ${origin} before its dependencies (${missing.join(", ")}).`,
+    expert: `With causal delivery off, ${n} applies ${format(write)} from ${origin} before its dependencies (${listOf(missing)}).`,
     source: CAUSAL_MEMORY,
     weight: "turn",
   }),
   "writes-again": (n, { to, writes }: Readonly<Record<"to" | "writes", readonly string[]>>) => ({
-    eli5: `${n} hasn’t heard back from ${to.join(", ")}, so it sends the notes again.`,
-    expert: `${n} resends its unacknowledged writes (${writes.join(", ")}) to ${to.join(", ")}.`,
+    eli5: `${n} hasn’t heard back from ${listOf(to, "or")}, so it sends the notes again.`,
+    expert: `${n} resends its unacknowledged writes (${writes.join(", ")}) to ${listOf(to)}.`,
     source: CAUSAL_MEMORY,
     weight: "detail",
   }),

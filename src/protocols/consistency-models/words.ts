@@ -1,4 +1,4 @@
-/** The values that clients write by themselves. They're short enough to fit inside a replica on a phone. */
+/** The values that clients write automatically. They're short enough to fit inside a replica on a phone. */
 const FOODS = `Pie Taco Soup Kiwi Corn Plum Rice Tuna Pear Figs Nuts Lime Stew Tofu Milk Eggs
   Jam Ham Tea Cola Mint Oats Peas Buns Ribs Yams Dip Brie Feta Kale Okra Pita
   Naan Flan Tart Roll Wrap Crab Clam Cod Beet Leek Miso Udon Soda Chai Slaw Ziti`.split(/\s+/);

@@ -33,13 +33,14 @@ export function Ledger({ replicas, applied, isWide }: LedgerProps) {
                     style={{ stroke: FAINT }}
                   />
                 );
+              const word = isForChild && label === "read" ? "asks" : label;
               return (
                 <Chip
                   key={i}
                   y={y}
                   width={column - 14}
                   size={size}
-                  text={last && isWide ? `#${last - own.length + i + 1} ${label}` : label}
+                  text={last && isWide ? `#${last - own.length + i + 1} ${word}` : word}
                   hue={label === "read" ? "blue" : hueOf(label)}
                   look={i === own.length - 1 ? "solid" : "soft"}
                 />
