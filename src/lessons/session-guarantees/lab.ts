@@ -7,9 +7,9 @@ const writes = (key: string, values: string) =>
 
 export const lab: LabGuide = {
   about: {
-    five: "Each place in town has a bulletin board, and notes spread slowly between them. A ticket can tell the clerk which notes you’ve written and seen.",
+    five: "Each bulletin board has notes about the party’s day, its cake, and its band. Notes spread slowly between the boards. A ticket can tell the clerk which notes you’ve written and seen.",
     student:
-      "Clients send each request to a random server, and servers are only [eventually consistent](term:eventual-consistency). A session can track what its client has read and written, so that a server can tell when it’s behind.",
+      "Clients book dates for a party, and each request goes to a random server. The servers are only [eventually consistent](term:eventual-consistency). A session can track what its client has read and written, so that a server can tell when it’s behind.",
   },
   picture: "busy-street",
   mainSetting: { rule: "read-your-writes" },
@@ -39,7 +39,7 @@ export const lab: LabGuide = {
       text: {
         five: "If one place is closed, you can read the board at another. But if only the closed place has a note you need, you have to wait.",
         student:
-          "A read moves on to another server, but a write sent to a crashed server times out. If a session needs a write that only that server has, its requests wait.",
+          "A read tries another server, but a write sent to a crashed server times out. If a session needs a write that only crashed servers have, its requests wait.",
         expert:
           "A session is available only if a reachable server can cover its vectors. Reads fail over, but writes don’t, because two servers could both apply one.",
       },

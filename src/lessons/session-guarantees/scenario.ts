@@ -117,6 +117,8 @@ export const scenario = lesson({
     "Read your writes": "Find your own notes",
     "Latest write from each server": "Newest note from each board",
     "waits to catch up": "calls for missing notes",
+    "Who has to wait for a server to catch up?": "Who has to wait for a clerk to catch up?",
+    Saving: "Picking",
     Crashed: "Closed",
     Book: "Pin up",
     stale: "old news",
@@ -158,7 +160,7 @@ export const scenario = lesson({
   monitors: [
     ...[READ_YOUR_WRITES, MONOTONIC_READS, WRITES_FOLLOW_READS, MONOTONIC_WRITES].map(invariantOf),
     clientsServed({
-      // A write may time out at every server, and the client reads a few times in between.
+      // A write can time out at every server, and the client reads a few times in between.
       within: ({ parameters: { servers, workload } }) =>
         (numberOf(servers) + 1) * (TIMEOUT + 4 * scaleByWorkload(LONGEST_PAUSE, workload)),
       blockedBy: sessionFault,

@@ -57,29 +57,29 @@ const isOlder = (stamp: Tag | null | undefined, than: SeenWrite | undefined): bo
 
 /** Creates the invariant for one guarantee. */
 export function invariantOf({ id, past, now }: Guarantee): Monitor {
-  const { title, eli5, broken } = guaranteeTexts[id]!;
+  const { title, eli5, describeViolation } = guaranteeTexts[id]!;
 
-  function returned(state: MonitorState, event: ObservedEvent<"return">): MonitorState | Violation {
+  function onReturn(state: MonitorState, event: ObservedEvent<"return">): MonitorState | Violation {
     const { node, id: here, data } = event;
     const { operation, outcome, data: details } = data;
     if (outcome !== "ok") return state;
     const { f, key = "" } = operation;
     const { stamp, coordinator } = detailsOf(details);
     const all = state.past[node] ?? {};
-    const met = all[key];
-    if (now === "read" && f === "read" && isOlder(stamp, met))
+    const known = all[key];
+    if (now === "read" && f === "read" && isOlder(stamp, known))
       return violated({
-        ...broken(node, key, coordinator),
+        ...describeViolation(node, key, coordinator),
         nodes: [node, coordinator],
-        events: [met!.event, here],
+        events: [known!.event, here],
       });
-    if (f !== past || stamp === null || isOlder(stamp, met)) return state;
+    if (f !== past || stamp === null || isOlder(stamp, known)) return state;
     const next = { ...all, [key]: { stamp, event: here } };
     return { ...state, past: { ...state.past, [node]: next } };
   }
 
   /** Checks that a server has no write without what that write's session had seen. */
-  function checkOperation(
+  function checkDependencies(
     state: MonitorState,
     node: NodeId,
     event: EventId,
@@ -88,12 +88,12 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     const copies = servers.contextOrDisk(world.node(node)).copies ?? {};
     for (const [written, { stamp }] of Object.entries(copies)) {
       const writer = state.before.get(nameOf(stamp));
-      for (const [key, met] of Object.entries(writer?.past ?? {}))
-        if (isOlder(copies[key]?.stamp, met))
+      for (const [key, known] of Object.entries(writer?.past ?? {}))
+        if (isOlder(copies[key]?.stamp, known))
           return violated({
-            ...broken(writer!.client, key, node),
+            ...describeViolation(writer!.client, key, node),
             nodes: [writer!.client, node],
-            events: [met.event, event],
+            events: [known.event, event],
             // A write loses to an earlier write of the same key that has a higher number.
             wrongAnswers:
               key === written ? [{ client: writer!.client, op: writer!.op, note: "lost" }] : [],
@@ -112,7 +112,7 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
     on: {
       // A session ends with its client.
       crash: (state, { node }) => ({ ...state, past: { ...state.past, [node]: {} } }),
-      return: returned,
+      return: onReturn,
       ...(now === "write" && {
         call: (state: MonitorState, { node, data: { op } }: ObservedEvent<"call">) => ({
           ...state,
@@ -125,10 +125,10 @@ export function invariantOf({ id, past, now }: Guarantee): Monitor {
             if (pending?.op !== op) return state;
             const writer = { client, op, past: pending.past };
             const before = withBoundedEntry(state.before, nameOf(stamp), writer, MAX_WRITES);
-            return checkOperation({ ...state, before }, node, event, world);
+            return checkDependencies({ ...state, before }, node, event, world);
           },
           learnt: (state, _, { node, id: event }, world) =>
-            checkOperation(state, node, event, world),
+            checkDependencies(state, node, event, world),
         },
       }),
     },

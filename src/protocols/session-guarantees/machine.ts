@@ -1,6 +1,7 @@
 /**
- * A server in a weakly consistent store (Terry et al. 1994). It handles reads and writes locally and immediately, and periodically fetches
- * missing writes through anti-entropy. It waits only when a session has seen more than it has, and only until it catches up.
+ * A server in a weakly consistent store (Terry et al. 1994). It handles reads and writes locally, and periodically
+ * fetches missing writes through anti-entropy. A request waits only if its session has seen more than the server has,
+ * and only until the server catches up.
  */
 import {
   advance,
@@ -107,7 +108,7 @@ const serve = action((node) => {
   for (const request of ready) node.send(request.from, lastReply(node.context, request.from));
 });
 
-const repeatAnswer = action((node, request: Received<SessionRequest>) =>
+const repeatReply = action((node, request: Received<SessionRequest>) =>
   node.reply(lastReply(node.context, request.from)),
 );
 
@@ -140,7 +141,7 @@ export const server = machine({
     settings: { actions: applySettings({ [SPREADING]: ["nextRound"] }) },
     ClientRequest: [
       { guard: "outdated request" },
-      { guard: "duplicate request", actions: repeatAnswer },
+      { guard: "duplicate request", actions: repeatReply },
       { guard: "behind the session", actions: [logBehind, enqueue, compare] },
       { actions: [enqueue, serve] },
     ],

@@ -2,6 +2,7 @@
 import {
   formatValue,
   formatVector,
+  listOf,
   type LogEvents,
   type NodeId,
   type ViolationEvidence,
@@ -49,11 +50,11 @@ export const logEvents = {
     eli5:
       keys.length === 0
         ? `${node} hears from ${from}, but it already has newer notes.`
-        : `${node} gets the latest from ${from} about the ${keys.join(" and ")}.`,
+        : `${node} gets the latest from ${from} about the ${listOf(keys)}.`,
     expert:
       keys.length === 0
         ? `${node} receives writes from ${from} that it has already overwritten.`
-        : `Through anti-entropy, ${node} gets newer values of ${keys.join(", ")} from ${from}.`,
+        : `Through anti-entropy, ${node} gets newer values of ${listOf(keys)} from ${from}.`,
     source: SOURCE,
     weight: "event",
   }),
@@ -68,7 +69,7 @@ interface Texts {
   readonly title: string;
   readonly eli5: string;
   /** Describes a violation: `server` lacks a value of `key` that `client` read or wrote earlier. */
-  readonly broken: (
+  readonly describeViolation: (
     client: NodeId,
     key: string,
     server: NodeId,
@@ -79,7 +80,7 @@ export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "read-your-writes": {
     title: "Read your writes",
     eli5: "You can find your own note on every board.",
-    broken: (client, key, server) => ({
+    describeViolation: (client, key, server) => ({
       eli5: `${client} pinned up a note about the ${key}, but ${server} doesn’t have it.`,
       expert: `${client} wrote ${key}, but ${server} returned an older value.`,
     }),
@@ -87,7 +88,7 @@ export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "monotonic-reads": {
     title: "Monotonic reads",
     eli5: "Once you’ve seen a note, you never see an older one.",
-    broken: (client, key, server) => ({
+    describeViolation: (client, key, server) => ({
       eli5: `${client} already saw a newer note about the ${key} than the one at ${server}.`,
       expert: `${server} returned an older value of ${key} than ${client} had already read.`,
     }),
@@ -95,7 +96,7 @@ export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "writes-follow-reads": {
     title: "Writes follow reads",
     eli5: "An answer goes up only on boards that have the question.",
-    broken: (client, key, server) => ({
+    describeViolation: (client, key, server) => ({
       eli5: `${server} has ${client}’s note, but not the note about the ${key} that it answers.`,
       expert: `${server} has ${client}’s write, but not the value of ${key} that ${client} read before it.`,
     }),
@@ -103,7 +104,7 @@ export const guaranteeTexts: Readonly<Record<string, Texts>> = {
   "monotonic-writes": {
     title: "Monotonic writes",
     eli5: "Your second note comes after your first one on every board.",
-    broken: (client, key, server) => ({
+    describeViolation: (client, key, server) => ({
       eli5: `${server} has ${client}’s second note, but not the first one about the ${key}.`,
       expert: `${server} has ${client}’s write, but not ${client}’s earlier write of ${key}.`,
     }),

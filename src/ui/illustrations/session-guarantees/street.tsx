@@ -85,7 +85,7 @@ function reactionOf(
   }
   const { value } = facts.trail.at(-1)!;
   const other = facts.trail.findLast((one) => one.value !== value)?.value;
-  if (facts.harm === "lost") return { text: `But ${value} was\nmy last word!`, ...hurt };
+  if (facts.harm === "lost") return { text: `But I picked\n${value} last!`, ...hurt };
   if (facts.harm === "backward") return { text: `${value}? What happened to ${other}?`, ...hurt };
   if (facts.harm === "mismatch") return { text: `A ${other} cake\nfor a ${value} party?`, ...hurt };
   if (key !== "day") return { text: `Cake for ${value}!`, ...fine };
@@ -374,7 +374,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
               />
               <Explained
                 as="Earlier: where the previous request went"
-                forChild="Before: the last stop"
+                forChild="Faded kid: where they just were"
               >
                 <g opacity={0.4}>
                   <Person id={visit.client} y={personY} size={person} mood="happy" />

@@ -13,7 +13,7 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
-interface Dated {
+interface StampedEvent {
   readonly value: string;
   /** The number of the write, and the server that gave it that number. */
   readonly number?: number;
@@ -34,7 +34,7 @@ export const GROUND = `light-dark(${SCENERY.sand}, ${SCENERY.hill})`;
 export const ICONS = { write: "fountain-pen", read: "eyes" };
 
 /** Draws a page of a calendar, 46 units square, with the write's number at the top. */
-export function Page({ value, number, by }: Dated) {
+export function Page({ value, number, by }: StampedEvent) {
   const nameWrite = useWriteName();
   const hue = value === "?" ? "gray" : hueOf(value);
   return (
@@ -68,7 +68,7 @@ export function NarrowPage({ name, value }: { name: string; value: string | unde
 }
 
 /** Draws a cake with its delivery day on its side. */
-export function Cake({ value, number, by }: Dated) {
+export function Cake({ value, number, by }: StampedEvent) {
   const nameWrite = useWriteName();
   return (
     <>
