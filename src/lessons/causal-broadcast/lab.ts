@@ -58,9 +58,9 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "When a card gets lost, the answers to it wait in a drawer. Any friend who has the lost card can send a copy.",
+        five: "Friends who can reach each other keep writing. If an answer comes without its question, it waits in a drawer until someone sends a copy.",
         student:
-          "A lost message holds up every message that causally follows it. Members periodically compare vectors, so any reachable member that has the message can resend it.",
+          "Members who can reach each other keep chatting. A message whose cause was lost is held back until a reachable member resends that cause.",
         expert:
           "Loss affects only liveness, and each side of a partition keeps delivering its own messages. Every two seconds, a member sends its vector to one peer, which resends what’s missing.",
       },

@@ -41,14 +41,6 @@ function groupOf(size: number, stamps = true) {
 
 const latency = { type: "exponential", floor: 100 * MILLISECOND, mean: 200 * MILLISECOND } as const;
 
-const FEW = [0, 1, 2];
-/** A child sees how many cards are on a wall instead of a vector. The story needs at most two from each friend. */
-const CARD_COUNTS = Object.fromEntries(
-  FEW.flatMap((a) =>
-    FEW.flatMap((b) => FEW.map((c) => [`seen (${a},${b},${c})`, `${a + b + c} on the wall`])),
-  ),
-);
-
 export const scenario = lesson({
   id: "causal-broadcast",
   version: 2,
@@ -56,10 +48,13 @@ export const scenario = lesson({
   variant: ({ members, timestamps }) => groupOf(numberOf(members), timestamps !== "hidden"),
   names: Object.fromEntries(MEMBER_IDS.map((id) => [id, id[0]!.toUpperCase() + id.slice(1)])),
   childNames: {
-    ...CARD_COUNTS,
-    held: "drawer",
+    seen: "pinned",
+    held: "wait",
     "hold-back queue": "drawer",
     message: "card",
+    messages: "cards",
+    "messages held back": "had to wait",
+    retransmissions: "copies mailed",
     "held back": "in the drawer",
     "emblem snail": "delivery-truck",
     "The group chat": "Three friends and their walls",

@@ -61,7 +61,7 @@ export interface Member extends MemberDisk, Settings {
 export const MEMBER = "member";
 
 /** The number of messages that a chat keeps. */
-const SCREEN = 4;
+const MAX_CHAT_LENGTH = 4;
 /** The most messages that are queued or resent at once. The rest follow a later `Status`. */
 const MAX_QUEUED = 64;
 /** A newer message might still be in flight, so it isn't resent. */
@@ -109,7 +109,7 @@ type ThinkingEvent = { readonly question: Post };
 type MemberNode = ProtocolNode<ChatMessage, typeof logEvents, Member>;
 
 function show(node: MemberNode, post: Post): void {
-  node.assign({ chat: [...node.context.chat, post].slice(-SCREEN) });
+  node.assign({ chat: [...node.context.chat, post].slice(-MAX_CHAT_LENGTH) });
 }
 
 /** Counts a delivered message in the vector, and keeps it for peers that may have missed it. */
@@ -157,14 +157,14 @@ const { machine, action, applySettings } = protocol<ChatMessage, typeof logEvent
   initialContext,
   durable: ["vector", "chat", "unstable"],
   guards: {
-    "has it already": ({ vector, queue, early }, post: Post) =>
+    "is a duplicate": ({ vector, queue, early }, post: Post) =>
       counts(vector, post) || [...queue, ...early].some((held) => isSame(held, post)),
-    "may be delivered": (member, post: Post) =>
+    "is deliverable": (member, post: Post) =>
       !ruleOn(member, HOLD_BACK_QUEUE) || isDeliverable(member.vector, post),
     "queue has room": ({ queue }) => queue.length < MAX_QUEUED,
     "queue is not empty": ({ queue }) => queue.length > 0,
-    "one may be delivered": (member) => nextToDeliver(member) !== undefined,
-    "nobody has answered": (member, { question }: ThinkingEvent) => !isAnswered(member, question),
+    "has a deliverable message": (member) => nextToDeliver(member) !== undefined,
+    "is unanswered": (member, { question }: ThinkingEvent) => !isAnswered(member, question),
   },
   delays: {
     nextQuestion: ({ parameters, peers }, random) =>
@@ -239,16 +239,16 @@ export const memberNode = machine({
   on: {
     settings: { actions: applySettings({ workload: ["nextQuestion"] }) },
     Post: [
-      { guard: "has it already" },
-      { guard: "may be delivered", actions: enqueue },
+      { guard: "is a duplicate" },
+      { guard: "is deliverable", actions: enqueue },
       { guard: "queue has room", actions: [logHeld, enqueue] },
     ],
     Status: { actions: repair },
-    thinking: { guard: "nobody has answered", actions: answer },
+    thinking: { guard: "is unanswered", actions: answer },
   },
   after: { nextQuestion: { actions: askQuestion }, nextStatus: { actions: sendStatus } },
   states: {
     ready: { always: { guard: "queue is not empty", target: "holding" } },
-    holding: { always: { guard: "one may be delivered", target: "ready", actions: deliver } },
+    holding: { always: { guard: "has a deliverable message", target: "ready", actions: deliver } },
   },
 });

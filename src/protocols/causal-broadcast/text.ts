@@ -1,5 +1,6 @@
 /** The text that this protocol shows to learners. */
 import {
+  listOf,
   plural,
   workloadParameter,
   integerRange,
@@ -21,7 +22,7 @@ const source = "Birman, Schiper, and Stephenson 1991";
 export const logEvents = {
   posted: (node, { text, vector }: PostData) => ({
     label: `sends “${text}”`,
-    eli5: `${node} writes “${text}” to all the others.`,
+    eli5: `${node} writes “${text}” to everyone.`,
     expert: `${node} broadcasts “${text}” with timestamp ${formatStamp(vector)}.`,
     source,
   }),
@@ -29,7 +30,7 @@ export const logEvents = {
     label: `holds “${text}” back`,
     mark: "held",
     eli5: `${node} puts “${text}” in the drawer. An earlier card is still missing.`,
-    expert: `${node} holds “${text}” ${formatStamp(vector)} back, waiting for ${missing.map(({ sender, number }) => `${sender}’s message ${number}`).join(" and ")}.`,
+    expert: `${node} holds back “${text}” ${formatStamp(vector)}, waiting for ${listOf(missing.map(({ sender, number }) => `${sender}’s message ${number}`))}.`,
     source,
     weight: "turn",
   }),
