@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Your family keeps a vacation calendar in each house. Anyone can change theirs and mail postcards to the others. Sometimes the postcards cross in the mail.",
+    five: "Each house has a calendar with the family’s next trip and a wish for later. Anyone can change theirs and mail postcards. Sometimes the postcards cross in the mail.",
     student:
       "In [multi-leader replication](term:multi-leader), every leader accepts writes and forwards them later. Writes are fast, but two leaders can change the same row concurrently.",
   },
@@ -27,7 +27,7 @@ export const lab: LabGuide = {
       atLeast: 1,
       outcome: "degraded",
       headline: {
-        five: "Someone’s wish was thrown away!",
+        five: "Someone’s idea was thrown away!",
         student: "A write was silently discarded",
       },
     },
@@ -46,7 +46,7 @@ export const lab: LabGuide = {
     {
       settings: { resolution: "lww" },
       text: {
-        five: "The postcard with the later time wins, and the other wish is thrown away. Houses that get no mail keep their own plans.",
+        five: "The postcard with the later time wins, and the other idea is thrown away. Houses that get no mail keep their own plans.",
         student:
           "Leaders accept writes even when they can’t reach each other. With [last write wins](term:last-write-wins), they keep the higher timestamp and silently discard the other write.",
         expert:
@@ -86,7 +86,7 @@ export const lab: LabGuide = {
     {
       settings: { resolution: "merge" },
       text: {
-        five: "When two postcards cross, the family puts both wishes together in one list.",
+        five: "When two postcards cross, the family puts both ideas together in one list.",
         student:
           "[Version vectors](term:version-vector) reveal concurrent writes. Each value is a set, and a read returns the union of the conflicting versions.",
         expert:
@@ -95,7 +95,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "When two postcards cross, the calendar shows both wishes until someone picks one.",
+        five: "When two postcards cross, the calendar shows both ideas until someone picks one.",
         student:
           "[Version vectors](term:version-vector) reveal concurrent writes. A leader keeps them as [siblings](term:siblings) until a later write replaces them.",
         expert:
@@ -107,7 +107,7 @@ export const lab: LabGuide = {
     {
       done: "partition",
       text: {
-        five: "Draw a line around the Farm and Mia. Can both sides still change their calendars?",
+        five: "Draw a wall around the Farm and Mia. Can both sides still change their calendars?",
         student:
           "Draw a line that separates n1 and c1 from the rest. Do both sides still accept writes?",
       },
@@ -115,7 +115,7 @@ export const lab: LabGuide = {
     {
       done: "partition then client then client then heal",
       text: {
-        five: "Click Mia and Ben until each picks a trip, then use “Heal all.” What happens to the different wishes?",
+        five: "Click Mia and Ben until each picks a trip, then use “Heal all.” What happens to the different ideas?",
         student:
           "Click c1 and c2 until both have picked a trip, then use “Heal all.” What happens to the conflicting writes?",
       },
@@ -130,7 +130,7 @@ export const lab: LabGuide = {
     {
       done: "set resolution lww then partition then heal",
       text: {
-        five: "Switch to “Later card wins” and split the family again. Whose wish disappears?",
+        five: "Switch to “Later card wins” and split the family again. Whose idea disappears?",
         student:
           "Switch to “Last write wins,” then partition and heal again. Which writes disappear?",
       },

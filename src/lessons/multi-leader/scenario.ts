@@ -124,6 +124,12 @@ function namesOf(ids: readonly string[]) {
       "Each has a write that the other lacks": "The postcards crossed in the mail",
       "Where are we going? (1 of 2 rows shown)": "One line from each house’s calendar",
       dropped: "erased",
+      removed: "erased",
+      Saved: "Picked",
+      Saving: "Picking",
+      "Saved wish =": "Wished for",
+      "Read wish =": "Our wish is",
+      "conflicts detected": "crossed cards found",
       Merged: "Together",
       Concurrent: "They crossed",
       wasted: "oh no!",
@@ -186,12 +192,12 @@ export const scenario = lesson({
   emblems: { leader: "spiral-calendar" },
   version: 3,
   ...cluster({}),
-  variant: (choices) => cluster(choices),
+  variant: cluster,
   parameters,
   rules,
   validateSettings: (settings) =>
     writeRateOf(settings) * numberOf(settings.parameters["leaders"]) > MAX_WRITES
-      ? `The leaders can make at most ${MAX_WRITES} background writes per second in all; lower load or leaders`
+      ? `The leaders can make at most ${MAX_WRITES} background writes per second in total; lower load or leaders`
       : null,
   faults: { ...DEFAULT_FAULTS, stall: true },
   monitors,

@@ -46,7 +46,7 @@ export function lossIn(step: StepView) {
 /** The requests behind the clients' latest writes, by `idOf`, in the form in which a loss is reported. */
 type Requests = ReadonlyMap<string, readonly WrongAnswer[]>;
 
-const REMEMBERED = 64;
+const MAX_REQUESTS = 64;
 
 const idOf = (key: string, { tag }: Row[number]) => `${key} ${tag.counter} ${tag.by}`;
 
@@ -78,7 +78,7 @@ const noWriteLost = defineChecks<typeof logEvents>().defineInvariant<Requests>({
           });
         return wrongAnswers.length === 0
           ? requests
-          : withBoundedEntry(requests, idOf(key, write), wrongAnswers, REMEMBERED);
+          : withBoundedEntry(requests, idOf(key, write), wrongAnswers, MAX_REQUESTS);
       },
     },
   },

@@ -3,6 +3,7 @@ import {
   formatValue,
   integerRange,
   listedValues,
+  listOf,
   workloadParameter,
   type LogEvents,
   type NodeId,
@@ -16,7 +17,7 @@ import { VECTORS, type Write } from "./rows.ts";
 export const GRAY = "Gray et al. 1996";
 export const PARKER = "Parker et al. 1983";
 
-interface Valued {
+interface KeyValue {
   readonly key: string;
   readonly value: unknown;
 }
@@ -34,7 +35,7 @@ interface Written {
   readonly before: unknown;
 }
 
-const listed = ({ values }: Kept) => values.map(formatValue).join(" and ");
+const formatKept = ({ values }: Kept) => listOf(values.map(formatValue));
 
 export const logEvents = {
   written: (leader, { key, write, kept }: Written) => ({
@@ -47,24 +48,24 @@ export const logEvents = {
     source: GRAY,
   }),
   applied: (leader, kept: Kept) => ({
-    eli5: `${leader} copies ${listed(kept)} from the postcard.`,
-    expert: `${leader} sets ${kept.key} to ${listed(kept)}.`,
-    mark: listed(kept),
+    eli5: `${leader} copies ${formatKept(kept)} from the postcard.`,
+    expert: `${leader} sets ${kept.key} to ${formatKept(kept)}.`,
+    mark: formatKept(kept),
     weight: "detail",
   }),
-  ignored: (leader, { key, value }: Valued) => ({
+  ignored: (leader, { key, value }: KeyValue) => ({
     eli5: `${leader} throws away the postcard that says ${formatValue(value)}.`,
     expert: `${leader} keeps its own version of ${key} and ignores ${formatValue(value)}.`,
     weight: "detail",
   }),
   conflict: (leader, kept: Kept) => ({
-    eli5: `${leader} can’t tell which is newer, so it keeps ${listed(kept)}.`,
-    expert: `The version vectors show a conflict: ${leader} keeps ${listed(kept)} as siblings of ${kept.key}.`,
+    eli5: `${leader} can’t tell which is newer, so it keeps ${formatKept(kept)}.`,
+    expert: `The version vectors show a conflict: ${leader} keeps ${formatKept(kept)} as siblings of ${kept.key}.`,
     source: PARKER,
     weight: "turn",
   }),
-  resolved: (leader, { key, value }: Valued) => ({
-    eli5: `${leader} erases both plans and writes ${formatValue(value)}.`,
+  resolved: (leader, { key, value }: KeyValue) => ({
+    eli5: `${leader} erases the old ideas and writes ${formatValue(value)}.`,
     expert: `At ${leader}, ${formatValue(value)} replaces the siblings of ${key}.`,
     source: PARKER,
   }),
@@ -78,7 +79,7 @@ export const logEvents = {
 export const invariantInfo = {
   id: "no-write-lost",
   title: "No write is lost silently",
-  eli5: "A write is replaced only by a write whose leader had seen it.",
+  eli5: "Nobody’s idea gets erased by someone who hasn’t seen it.",
   source: GRAY,
 };
 

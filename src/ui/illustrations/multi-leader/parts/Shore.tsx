@@ -140,7 +140,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
           />
           <Explained
             as="Arrival order: the second write overwrote the first"
-            forChild="First and next: a crossed-out pick was thrown away"
+            forChild="Crossed out: the idea that was here before"
           >
             <Arrow from={[-6, 0]} to={[6, 0]} hue="ink" width={1.2} />
             {got.slice(-2).map(({ value, isKept }, i) => (
