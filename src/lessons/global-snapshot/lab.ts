@@ -1,5 +1,44 @@
 import { SECOND, type LabGuide } from "#sdk";
 
+/** These are true whether the rules are on or off. Naming the rules keeps the pane from adding a caveat. */
+const FAULTS: LabGuide["explanations"] = [
+  {
+    fault: "crash",
+    text: {
+      five: "The count isn’t done until a purple note comes out of every pipe. A sleeping friend doesn’t roll any, and only Pete starts new counts.",
+      student:
+        "A snapshot needs a marker on every channel, and a crashed bank doesn’t send any. Bank A starts each snapshot, so none begins while it’s down.",
+      expert:
+        "The algorithm assumes that processes don’t fail. Here, all state is on disk, so a crash delays termination but can’t make the cut inconsistent.",
+    },
+  },
+  {
+    fault: "network",
+    text: {
+      five: "The count isn’t done until a purple note comes out of every pipe. A blocked pipe keeps the count waiting.",
+      student:
+        "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
+      expert:
+        "Sequence numbers and retransmission provide the reliable FIFO channels that the algorithm assumes. A cut link therefore affects liveness, not safety.",
+    },
+  },
+  {
+    fault: "none",
+    metric: { id: "overdue", atLeast: 1 },
+    text: {
+      five: "The friends check for lost notes every few seconds, and roll them again. Then the count can finish.",
+      student:
+        "The banks check for lost messages every five seconds and resend them. The snapshot finishes when its last marker arrives.",
+      expert:
+        "A cumulative ack every five seconds triggers retransmission. The snapshot then completes without starting over.",
+    },
+  },
+];
+
+const RULE_SETTINGS = ["on", "off"].flatMap((record) =>
+  ["on", "off"].map((fifo) => ({ "record-channels": record, "fifo-channels": fifo })),
+);
+
 export const lab: LabGuide = {
   about: {
     five: "Friends roll marbles to each other through pipes. They want to count all the marbles without stopping the game, so a purple note says, “Count yours!”",
@@ -30,41 +69,14 @@ export const lab: LabGuide = {
       metric: "miscounted",
       atLeast: 1,
       outcome: "failing",
-      headline: { five: "The last count was wrong", student: "The latest snapshot doesn’t add up" },
+      headline: {
+        five: "The last count was wrong",
+        student: "The last finished snapshot doesn’t add up",
+      },
     },
   ],
   explanations: [
-    {
-      fault: "crash",
-      text: {
-        five: "The count isn’t done until a purple note comes out of every pipe. A sleeping friend doesn’t roll any.",
-        student:
-          "A bank finishes its part only after a marker arrives on every incoming channel. A crashed bank sends no markers, so a new snapshot has to wait for it.",
-        expert:
-          "The algorithm assumes that processes don’t fail. Here, all state is on disk, so a crash delays termination but can’t make the cut inconsistent.",
-      },
-    },
-    {
-      fault: "network",
-      text: {
-        five: "The count isn’t done until a purple note comes out of every pipe. A blocked pipe keeps the count waiting.",
-        student:
-          "A snapshot needs a marker on every channel, so one cut link keeps it from finishing. Lost payments and markers are sent again after the link heals.",
-        expert:
-          "Sequence numbers and retransmission provide the reliable FIFO channels that the algorithm assumes. A cut link therefore affects liveness, not safety.",
-      },
-    },
-    {
-      fault: "none",
-      metric: { id: "overdue", atLeast: 1 },
-      text: {
-        five: "The friends check for lost notes every few seconds, and roll them again. Then the count can finish.",
-        student:
-          "The banks check for lost messages every five seconds and resend them. The snapshot finishes when its last marker arrives.",
-        expert:
-          "A cumulative ack every five seconds triggers retransmission. The snapshot then completes without starting over.",
-      },
-    },
+    ...FAULTS.flatMap((fault) => RULE_SETTINGS.map((settings) => ({ ...fault, settings }))),
     {
       settings: { "record-channels": "off", "fifo-channels": "off" },
       text: {
@@ -123,8 +135,8 @@ export const lab: LabGuide = {
     {
       done: "rule record-channels off",
       text: {
-        five: "Stop counting the pipes. Do any marbles go missing from the count?",
-        student: "Turn off “record channels.” Do the snapshots still add up?",
+        five: "Turn off “Count the pipes.” Do any marbles go missing from the count?",
+        student: "Turn off “Record channels.” Do the snapshots still add up?",
       },
     },
     {

@@ -35,7 +35,7 @@ interface Cuts {
 }
 
 /** The maximum number of in-flight payments that the check tracks. */
-const WATCHED = 500;
+const MAX_TRACKED = 500;
 
 export const consistentCut = defineInvariant<Cuts>({
   ...invariantInfo.consistentCut,
@@ -48,7 +48,7 @@ export const consistentCut = defineInvariant<Cuts>({
         if (sending.after <= (cuts.recorded[to] ?? 0)) return cuts;
         return {
           ...cuts,
-          sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, WATCHED),
+          sent: withBoundedEntry(cuts.sent, `${node}>${to} ${number}`, sending, MAX_TRACKED),
         };
       },
       credited(cuts, { from, number, amount }, { node, id }) {
@@ -72,7 +72,7 @@ export const consistentCut = defineInvariant<Cuts>({
   },
 });
 
-const sumsAreRight = defineInvariant<Collecting>({
+const totalsMatch = defineInvariant<Collecting>({
   ...invariantInfo.conservation,
   assumes: [disksSurvive],
   start: () => ({ parts: [] }),
@@ -101,4 +101,4 @@ function snapshotFault(world: World): string | null {
   return wipeFault(world);
 }
 
-export const conservation = checkedUnless(sumsAreRight, snapshotFault);
+export const conservation = checkedUnless(totalsMatch, snapshotFault);

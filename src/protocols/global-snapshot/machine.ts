@@ -42,11 +42,11 @@ export const rateOf = ({ parameters }: Settings): number =>
   parameters["workload"] === "off" ? 0 : numberOf(parameters["workload"]);
 
 /** The amount of a manual payment. */
-const MANUAL = 10;
+const MANUAL_AMOUNT = 10;
 /** A message newer than this might still be in flight, so it isn't resent. */
 const MIN_RESEND_AGE = 2 * SECOND;
 /** The maximum number of messages to resend at a time. */
-const BURST = 32;
+const MAX_RESENDS = 32;
 const NEVER = 60 * MINUTE;
 
 function initialContext({ id, members, settings }: Boot): Bank {
@@ -140,7 +140,7 @@ function receiveAck(node: BankNode, { from, received }: Received<Ack>): void {
   const channel = node.context.channels[from]!;
   const unacknowledged = channel.unacknowledged.filter(({ message }) => message.number > received);
   setChannel(node, from, { ...channel, unacknowledged });
-  for (const { message, at } of unacknowledged.slice(0, BURST))
+  for (const { message, at } of unacknowledged.slice(0, MAX_RESENDS))
     if (node.monotonic - at >= MIN_RESEND_AGE) node.reply(message);
 }
 
@@ -155,7 +155,7 @@ export const payeeOf = ({ peers, payments }: Bank): NodeId => peers[payments % p
 /** An automatic payment goes to a random bank. It is at most 5% of the balance, so that no bank runs out. */
 function makePayment(node: BankNode): void {
   const { context: bank, random } = node;
-  if (rateOf(bank) === 0) return pay(node, payeeOf(bank), MANUAL);
+  if (rateOf(bank) === 0) return pay(node, payeeOf(bank), MANUAL_AMOUNT);
   const amount = between(drawAgain(random, 101), 1, Math.max(1, Math.round(bank.balance / 20)));
   pay(node, pick(drawAgain(random, 102), bank.peers), amount);
 }
