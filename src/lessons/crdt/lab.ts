@@ -105,11 +105,11 @@ export const lab: LabGuide = {
       },
     },
     {
-      done: "set spread state-based then partition",
+      done: "set spread state-based then partition then heal",
       text: {
-        five: "Switch to “Whole pages.” Do the boards still end up the same?",
+        five: "Switch to “Whole pages,” draw a wall, and then use “Heal all.” Do the boards still end up the same?",
         student:
-          "Switch to State-based and partition again. How do the replicas catch up without retransmitting operations?",
+          "Switch to State-based, then partition and heal again. How do the replicas catch up without retransmitting operations?",
       },
     },
   ],

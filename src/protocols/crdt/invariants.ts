@@ -42,7 +42,7 @@ function isIn(seen: VersionVector, { origin, number }: Pick<Update, "origin" | "
 }
 
 /** An update, with the event that logged it. */
-interface Made extends Update {
+interface LoggedUpdate extends Update {
   readonly event: EventId;
 }
 
@@ -67,14 +67,14 @@ interface Shown {
 }
 
 /** For each set of updates, the values at the first replica that applied exactly that set. */
-type Answers = ReadonlyMap<string, Shown>;
+type ValuesByUpdates = ReadonlyMap<string, Shown>;
 
 function keyOf(seen: VersionVector): string {
   return JSON.stringify(Object.entries(seen).toSorted(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** Replicas that have applied the same updates have the same values, regardless of time and order. */
-export const strongConvergence = defineInvariant<Answers>({
+export const strongConvergence = defineInvariant<ValuesByUpdates>({
   ...invariantInfo.strongConvergence,
   start: () => new Map(),
   step: onChange((shown, node, world, event) => {
@@ -128,7 +128,7 @@ function supersedes(update: Update, add: Update): boolean {
 }
 
 /** Drops the adds that are superseded at every replica, and the removes that no longer matter. */
-function pruneUpdates(made: readonly Made[], all: VersionVector): readonly Made[] {
+function pruneUpdates(made: readonly LoggedUpdate[], all: VersionVector): readonly LoggedUpdate[] {
   const settled = made.filter((update) => isIn(all, update));
   const adds = made.filter(
     (update) =>
@@ -143,7 +143,7 @@ function pruneUpdates(made: readonly Made[], all: VersionVector): readonly Made[
 }
 
 /** An element is in the set if and only if it has an add that no remove observed. */
-export const addWins = defineInvariant<readonly Made[]>({
+export const addWins = defineInvariant<readonly LoggedUpdate[]>({
   ...invariantInfo.addWins,
   start: () => [],
   on: {
@@ -157,12 +157,15 @@ export const addWins = defineInvariant<readonly Made[]>({
   step: onChange((made, node) => checkSetMembership(node, made) ?? made),
 });
 
-function checkSetMembership(node: NodeState, made: readonly Made[]): Violation | null {
+function checkSetMembership(node: NodeState, made: readonly LoggedUpdate[]): Violation | null {
   const { id } = node.spec;
   const { seen = {}, payloads = {} } = contextOrDisk(node);
   const known = made.filter((update) => isIn(seen, update));
   const removes = known.filter((update) => operationOf(update).f === "remove");
-  const checked = new Map<string, { readonly update: Made; readonly add: Made | undefined }>();
+  const checked = new Map<
+    string,
+    { readonly update: LoggedUpdate; readonly add: LoggedUpdate | undefined }
+  >();
   for (const update of known) {
     const { key } = update;
     const { element, f } = operationOf(update);
@@ -194,7 +197,7 @@ interface Counted {
   /** The sum of the updates that every replica has applied, by object. */
   readonly settled: ReadonlyMap<string, number>;
   /** The updates that some replica hasn't applied. */
-  readonly made: readonly Made[];
+  readonly made: readonly LoggedUpdate[];
 }
 
 function amountOf({ operation }: Update): number {
@@ -204,7 +207,7 @@ function amountOf({ operation }: Update): number {
 
 const isCounter = (type: ObjectType | undefined) => type === "g-counter" || type === "pn-counter";
 
-function count({ settled, made }: Counted, update: Made, world: World): Counted {
+function count({ settled, made }: Counted, update: LoggedUpdate, world: World): Counted {
   const all = seenByAll(world);
   const sums = new Map(settled);
   for (const other of made)
@@ -264,10 +267,10 @@ export const neverBelowZero = defineInvariant<null>({
   }),
 });
 
-// ── Causes first ──────────────────────────────────────────────────────────────────────────────────────────────
+// ── Causal delivery ───────────────────────────────────────────────────────────────────────────────────────────
 
 /** A replica that has applied an update has also applied all of its dependencies. */
-export const causalDelivery = defineInvariant<readonly Made[]>({
+export const causalDelivery = defineInvariant<readonly LoggedUpdate[]>({
   ...invariantInfo.causalDelivery,
   start: () => [],
   on: {

@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatVector,
+  listOf,
   plural,
   type LogEvents,
   type NodeId,
@@ -35,19 +36,22 @@ interface SentAgain {
 /** Formats an object's value, as in `cart = milk tea`. */
 const formatResult = ({ key, value }: UpdateData) => `${key} = ${value === "" ? "nothing" : value}`;
 
+/** Quotes an object's value for a child, who sees only one object on a board. */
+const formatBoard = ({ value }: UpdateData) => (value === "" ? "nothing." : `“${value}.”`);
+
 /** Formats an update's name, as in `n1’s update 2`, so that it can't be mistaken for a tag. */
 const formatUpdate = (name: string) => name.replace(":", "’s update ");
 
 export const logEvents = {
   updated: (node, data: UpdateData & Update) => ({
     label: data.asked,
-    eli5: `${node} changes its own board without asking anyone. Now it says ${formatResult(data)}.`,
+    eli5: `${node} changes its own board without asking anyone. Now it says ${formatBoard(data)}`,
     expert: `${node} applies “${data.asked}” locally as ${formatUpdate(data.update)}, so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: updates at the source, without synchronization",
   }),
   delivered: (node, data: UpdateData) => ({
     label: `applies ${data.update}`,
-    eli5: `${node} gets a card from ${data.origin} and makes the same change. Now its board says ${formatResult(data)}.`,
+    eli5: `${node} gets a card from ${data.origin} and makes the same change. Now its board says ${formatBoard(data)}`,
     expert: `${node} applies ${formatUpdate(data.update)} (${data.asked}) after its dependencies, so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects",
   }),
@@ -70,7 +74,7 @@ export const logEvents = {
   }),
   again: (node, data: UpdateData) => ({
     label: `applies ${data.update} again`,
-    eli5: `${node} gets the same card from ${data.origin} and makes the change again! Now its board says ${formatResult(data)}.`,
+    eli5: `${node} gets the same card from ${data.origin} and makes the change again! Now its board says ${formatBoard(data)}`,
     expert: `${node} applies a duplicate of ${formatUpdate(data.update)} (${data.asked}), so ${formatResult(data)}.`,
     source: "Shapiro et al. 2011: operation-based objects are delivered exactly once",
     weight: "turn",
@@ -78,13 +82,13 @@ export const logEvents = {
   early: (node, { update, origin, missing }: UpdateData & { readonly missing: string[] }) => ({
     label: `holds ${update}`,
     eli5: `${node} gets a card from ${origin} too soon, so it waits for the one that came before.`,
-    expert: `${node} holds back ${formatUpdate(update)}, because it depends on ${missing.map(formatUpdate).join(", ")}.`,
+    expert: `${node} holds back ${formatUpdate(update)}, because it depends on ${listOf(missing.map(formatUpdate))}.`,
     source: "Birman et al. 1991, CBCAST",
   }),
   "sent-again": (node, { to, updates }: SentAgain) => ({
     label: "resends",
-    eli5: `${node} hasn’t heard back from ${to.join(", ")}, so it mails the news again.`,
-    expert: `${node} has no acknowledgment from ${to.join(", ")}, so it resends ${updates.map(formatUpdate).join(", ")}.`,
+    eli5: `${node} hasn’t heard back from ${listOf(to, "or")}, so it mails the news again.`,
+    expert: `${node} has no acknowledgment from ${listOf(to, "or")}, so it resends ${updates.length > 2 ? `${updates.length} updates` : listOf(updates.map(formatUpdate))}.`,
     source: "Shapiro et al. 2011: operation-based objects need reliable broadcast",
   }),
   woke: (node, { seen }: { readonly seen: VersionVector }) => ({

@@ -35,6 +35,10 @@ const EMBLEMS: Readonly<Record<string, string>> = {
 };
 const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
 
+/** Returns the emblem of a cake that was baked or sold. In the child's story, cakes are given away. */
+const emblemOfStock = (name: string, isForChild: boolean) =>
+  isForChild && name === "sold" ? "wrapped-gift" : emblemOf(name);
+
 /** Draws the picture for a party's title. Disco has no emblem, so it gets a mirror ball. */
 export function Theme({
   title,
@@ -375,7 +379,7 @@ function Stock({ copy, width, height, news }: ContentsProps) {
             Array.from({ length: countOf(item) }, (_, j) => (
               <Emblem
                 key={j}
-                name={emblemOf(item.text)}
+                name={emblemOfStock(item.text, isForChild)}
                 x={width / 2 - (j + 0.53) * emblemSizeOf(item)}
                 size={emblemSizeOf(item)}
               />
@@ -411,7 +415,9 @@ function Ledger(props: ContentsProps) {
         const items = copy.items.filter(({ text }) => text === name);
         return (
           <At key={name} x={((column - 0.5) * width) / 2}>
-            {width > 150 && <Emblem name={emblemOf(name)} x={-26} y={row / 2} size={24} />}
+            {width > 150 && (
+              <Emblem name={emblemOfStock(name, isForChild)} x={-26} y={row / 2} size={24} />
+            )}
             <Text x={width > 150 ? 13 : 0} y={row / 2} text={name} size={size} />
             {ids.map((id, i) => {
               const item = items.find(({ by }) => by === id);
