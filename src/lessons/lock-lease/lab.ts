@@ -68,7 +68,7 @@ export const lab: LabGuide = {
     {
       settings: { "lease-expiry": "off" },
       text: {
-        five: "A turn lasts until the child says, “I’m done.” If that child goes to bed without a word, nobody else ever gets a turn.",
+        five: "A turn lasts until the child says, “I’m done.” If Mom never hears that, no one ever gets another turn.",
         student:
           "The lock is held until its holder releases it. If the holder crashes or its release is lost, everyone else waits forever.",
         expert:

@@ -3,6 +3,7 @@ import { fixedPicture } from "#sdk";
 
 export const examples = [
   fixedPicture("checks", { name: "lock-lease/checks", title: "Are three checks enough?" }),
+  fixedPicture("majority", { name: "lock-lease/majority", title: "Consensus on a grant" }),
   fixedPicture("session", { name: "lock-lease/session", title: "An ephemeral node" }),
   fixedPicture("stakes", { name: "lock-lease/stakes", title: "What if there are two holders?" }),
 ];

@@ -1,6 +1,6 @@
 /**
- * The guarantees of a lock that protects a storage. The first two are about the storage and hold whatever clocks and
- * processes do. The next two cover only the lock service's records, not what clients believe. The last is liveness.
+ * The guarantees of a lock that protects stored data. The first two are about the storage and don't depend on clocks or
+ * timing. The next two cover only the lock service's records, not what clients believe. The last is liveness.
  */
 import {
   defineChecks,
@@ -150,7 +150,7 @@ const SLACK: Micros = 200 * MILLISECOND;
 const MAX_CLOCK_DRIFT = 0.1;
 
 interface Locked {
-  /** Since when the service has been healthy with this lease. Null during a fault or while the lock is free. */
+  /** When the service last became healthy with this lease. Null during a fault or while the lock is free. */
   readonly since: Micros | null;
   readonly token: number;
   /** The event that granted the lease. */
@@ -171,9 +171,9 @@ const leasesEnd = defineInvariant<Locked>({
       return since === null ? state : { ...state, since: null };
     if (since === null || token !== lease.token)
       return { ...state, since: world.time, token: lease.token };
-    const most = lease.term / (1 - MAX_CLOCK_DRIFT) + SLACK;
+    const limit = lease.term / (1 - MAX_CLOCK_DRIFT) + SLACK;
     const [first] = waiting;
-    if (!first || world.time - since <= most) return state;
+    if (!first || world.time - since <= limit) return state;
     return violated({
       ...verdicts.endlessWait(first.client, lease, world.time - since),
       nodes: [lease.client, first.client],

@@ -57,7 +57,7 @@ export function isOver(context: ServiceContext, now: Micros): boolean {
 }
 
 /** Returns whether a request belongs to the turn that holds the lock. */
-export function isOfHolder({ lease }: ServiceContext, { client, op }: Waiting): boolean {
+export function isFromHolder({ lease }: ServiceContext, { client, op }: Waiting): boolean {
   return lease !== null && lease.client === client && lease.op === op;
 }
 

@@ -38,7 +38,7 @@ const { machine, action, applySettings } = protocol<
     "has a lease": ({ lease }) => lease !== null,
     "a client is waiting": ({ waiting }) => waiting.length > 0,
     "from the holder": (service, request: Received<Acquire>) =>
-      state.isOfHolder(service, requestIn(request)),
+      state.isFromHolder(service, requestIn(request)),
     "releases this lease": ({ lease }, { from, token }: Received<Release>) =>
       lease?.token === token && lease.client === from,
     "lease expired": (service, { monotonic }: StepInput) => isOver(service, monotonic),

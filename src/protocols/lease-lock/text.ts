@@ -184,8 +184,11 @@ export const verdicts = {
     expert: `The service granted token ${lease.token} to ${lease.client} after token ${last.token} to ${last.client}, so the storage can’t tell which is newer.`,
   }),
   endlessWait: (client: NodeId, lease: Lease, waited: Micros) => ({
-    eli5: `${client} waits and waits, because ${lease.client}’s turn never ends.`,
-    expert: `${client} is still waiting, because ${lease.client}’s lease of ${formatSpan(lease.term)} (token ${lease.token}) hasn’t ended after ${formatSpan(waited)}.`,
+    eli5:
+      client === lease.client
+        ? `Mom never heard ${client} say, “I’m done,” so that turn never ends.`
+        : `${client} waits and waits, because ${lease.client}’s turn never ends.`,
+    expert: `${client} is still waiting, because ${client === lease.client ? "the previous" : `${lease.client}’s`} lease of ${formatSpan(lease.term)} (token ${lease.token}) hasn’t ended after ${formatSpan(waited)}.`,
   }),
 };
 

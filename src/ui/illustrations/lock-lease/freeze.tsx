@@ -83,7 +83,7 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
         x={8}
         y={deck + 0.85 * font}
         anchor="start"
-        text={`Lease: ${seconds(lease)}`}
+        text={isForChild ? "Her turn" : `Lease: ${seconds(lease)}`}
         size={font}
       />
       {pause && (
@@ -97,7 +97,7 @@ function Picture({ facts, width, height, time }: PictureProps<Freeze>) {
             x={xOf(pause.from) - 4}
             y={shore - 1.2 * font}
             anchor="start"
-            text={`${isForChild ? "asleep" : "frozen"} ${seconds(thaw - pause.from)}`}
+            text={isForChild ? "Her nap" : `frozen ${seconds(thaw - pause.from)}`}
             hue="cyan"
             look="solid"
             size={font}
