@@ -71,6 +71,15 @@ test("the lab's picture shows a third replica that misses a write, until a repai
   expect([rootsAt(2).size, rootsAt(10).size]).toEqual([2, 1]);
 });
 
+test("the lab's picture tells a missed timestamp from a missed value", () => {
+  const factsAfter = (city: string) => {
+    const script = `set workload off; crash n3; at 1s client c1 write f ${city}`;
+    return (figureOf(play(scenario, script, 2), "branches") as Illustration).facts;
+  };
+  expect(factsAfter("Rome")).toMatchObject({ differing: 1, valuesMatch: true });
+  expect(factsAfter("Oslo")).toMatchObject({ differing: 1, valuesMatch: false });
+});
+
 test("the deleted address gets a delivery only without a tombstone", () => {
   expect(shopAt("5-forgotten.txt", 4).shippedTo).toBe("Rome");
   expect(shopAt("5-tombstone.txt", 4)).toMatchObject({

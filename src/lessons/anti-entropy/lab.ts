@@ -124,9 +124,9 @@ export const lab: LabGuide = {
     {
       done: "set repair hourly then restart",
       text: {
-        five: "Switch to Hourly and let an animal take another nap. Who fixes that book now?",
+        five: "Switch to “Once an hour” and let an animal take another nap. Who fixes that book now?",
         student:
-          "Switch to Hourly, then crash and restart a replica again. How long does it stay out of date?",
+          "Switch to Hourly, crash a replica, wait for a write, and restart the replica. How long does it stay out of date?",
       },
     },
   ],

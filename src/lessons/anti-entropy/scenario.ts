@@ -1,4 +1,4 @@
-/** Replicas of one table, and two clients that write, read and delete. */
+/** Replicas of one table, and two clients that write, read, and delete. */
 import {
   afterMs,
   dataOperations,
@@ -56,8 +56,9 @@ const PORTRAIT = { n1: { x: 0, y: 0 }, n2: { x: 1, y: 0 }, n3: { x: 0.5, y: 0 } 
 function cluster({ replicas = "3", table = "small", missed }: Choices, seed: number) {
   const count = numberOf(replicas);
   const ids = Array.from({ length: count }, (_, i) => `n${i + 1}`);
-  const seats = count <= 3 ? POSITIONS : circleLayout(ids, { rx: 0.27, ry: 0.35, offset: -0.5 });
-  const positions = Object.entries(seats).slice(0, count);
+  const allPositions =
+    count <= 3 ? POSITIONS : circleLayout(ids, { rx: 0.27, ry: 0.35, offset: -0.5 });
+  const positions = Object.entries(allPositions).slice(0, count);
   const config: ClientConfig = { ...clientTimes, timeout: clientTimeout(count) };
   const current =
     table === "small" ? SMALL : { ...SMALL, ...missedRows(missed === "together", seed) };
@@ -128,6 +129,9 @@ export const scenario = lesson({
     root: "book",
     "no address": "it gone",
     "Fay: deleted": "Fay: gone",
+    "Max: deleted": "Max: gone",
+    "Every 2 s": "Often",
+    Hourly: "Once an hour",
     deleted: "crossed out",
     "the delete": "the news",
     "Does the delete stick?": "Where does Fay live?",

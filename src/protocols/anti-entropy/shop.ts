@@ -201,6 +201,8 @@ export interface Branches {
   /** How many rows the table has, and how many of them aren't the same on every replica's disk. */
   readonly total: number;
   readonly differing: number;
+  /** Whether every replica would return the same values, even if timestamps or tombstones differ. */
+  readonly valuesMatch: boolean;
 }
 
 const MAX_BRANCHES = 3;
@@ -220,6 +222,8 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
     const [first, ...others] = ids.map((id) => rowsAt(world, id)[key]);
     return others.some((row) => row?.value !== first?.value || row?.at !== first?.at);
   };
+  const hasOneValue = (key: string) =>
+    new Set(ids.map((id) => rowsAt(world, id)[key]?.value ?? null)).size === 1;
   return {
     type: "illustration",
     name: "anti-entropy/branches",
@@ -233,6 +237,7 @@ const branches = figureMetric("branches", (world): Illustration<Branches> | null
       })),
       total: LETTERS.length,
       differing: LETTERS.filter(differs).length,
+      valuesMatch: LETTERS.every(hasOneValue),
     },
   };
 });

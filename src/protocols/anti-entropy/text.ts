@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatSeconds,
+  listOf,
   plural,
   workloadParameter,
   integerRange,
@@ -65,8 +66,8 @@ export const logEvents = {
     source: DYNAMO,
   }),
   purged: (replica, { keys }: { keys: readonly string[] }) => ({
-    eli5: `${replica} erases the crossed-out names: ${keys.map(customerOf).join(", ")}.`,
-    expert: `${replica} purges the tombstone for ${keys.join(" and ")}.`,
+    eli5: `${replica} tidies up and erases ${listOf(keys.map(customerOf))}.`,
+    expert: `${replica} purges the ${keys.length === 1 ? "tombstone" : "tombstones"} for ${listOf(keys)}.`,
     source: TOMBSTONES,
   }),
   rotted: (replica, row: Keyed) => ({
@@ -86,13 +87,13 @@ export const invariantInfo = {
   staysDeleted: {
     id: "stays-deleted",
     title: "Deleted rows stay deleted",
-    eli5: "A deleted row doesn’t come back, as long as every replica gets the delete within 10 s.",
+    eli5: "A crossed-out address doesn’t come back, as long as every animal hears about it in time.",
     source: TOMBSTONES,
   },
   damageContained: {
     id: "damage-contained",
     title: "Corruption is contained",
-    eli5: "A corrupt row is never returned to a client and never replaces a good copy.",
+    eli5: "No one reads out a smudged address or copies it over a good one.",
     source: CORRUPTION,
   },
 };

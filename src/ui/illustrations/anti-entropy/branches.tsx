@@ -39,12 +39,12 @@ const NARROW = {
 
 const CLIENTS = ["c1", "c2"];
 
-const verdictOf = ({ differing }: Branches): string =>
-  differing === 0
-    ? "All rows match"
-    : differing === 1
-      ? "1 row differs"
-      : `${differing} rows differ`;
+function verdictOf({ differing, valuesMatch }: Branches, isForChild: boolean): string {
+  if (isForChild) return valuesMatch ? "Books match" : "A mix-up!";
+  if (differing === 0) return "All rows match";
+  if (valuesMatch) return "Values match";
+  return differing === 1 ? "1 row differs" : `${differing} rows differ`;
+}
 
 const addressIn = (copy: Copy | null): string => (copy ? (copy.value ?? "deleted") : "no row");
 
@@ -106,15 +106,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Branches>) {
       <Chip
         x={width / 2}
         y={isWide ? 96 : 62}
-        text={verdictOf(facts)}
-        hue={facts.differing === 0 ? "good" : "warning"}
+        text={verdictOf(facts, isForChild)}
+        hue={facts.valuesMatch ? "good" : "warning"}
         look="solid"
         size={isWide ? 19 : 13}
       />
       <Text
         x={width / 2}
         y={isWide ? 124 : 92}
-        text={`Showing 2${isWide ? " " : "\n"}of ${facts.total} rows`}
+        text={`Showing 2${isWide ? " " : "\n"}of ${facts.total} ${isForChild ? "names" : "rows"}`}
         size={13}
         hue="gray"
       />
@@ -188,7 +188,7 @@ export default {
       ...facts.branches.map(
         ({ id, fay, max }) => `At ${id}, Fay: ${addressIn(fay)}, and Max: ${addressIn(max)}.`,
       ),
-      `${verdictOf(facts)}.`,
+      `${verdictOf(facts, false)}.`,
     ].join(" "),
   Picture,
 } satisfies Drawing<Branches>;
