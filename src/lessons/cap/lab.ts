@@ -2,7 +2,7 @@ import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Mia and Ben want to meet. Each animal keeps the plan on a note, and the kids can ask about it or change it.",
+    five: "Mia and Ben want to meet. Each animal’s note has two plans: x is where to play, and y is where to eat. The kids can ask about a plan or change it.",
     student:
       "The [replicas](term:replica) each keep a copy of two values, x and y, that the clients read and write. During a partition, the database can stay consistent or stay available, but not both.",
     expert:

@@ -1,5 +1,5 @@
 /** The text that this lesson shows to learners. */
-import { workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
+import { listOf, workloadParameter, integerRange, type Parameter, type Rule } from "#sdk";
 
 export const rules: readonly Rule[] = [
   {
@@ -133,6 +133,6 @@ export function splitText(left: readonly string[], right: readonly string[]) {
   return {
     label: `Partition ${left.length} | ${right.length}`,
     key: "S",
-    help: `Splits the network: c1 with ${left.join(", ")} on the left, and c2 with ${right.join(", ")} on the right.`,
+    help: `Splits the network: ${listOf(["c1", ...left])} on the left, and ${listOf(["c2", ...right])} on the right.`,
   };
 }

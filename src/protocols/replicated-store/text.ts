@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import type { LogEvents, NodeId, Outcome, Tag } from "#sdk";
+import { listOf, type LogEvents, type NodeId, type Outcome, type Tag } from "#sdk";
 import type { Conflict } from "./merging.ts";
 import { owed } from "./local-copy.ts";
 import type { ReplicaContext } from "./state.ts";
@@ -191,7 +191,7 @@ export const logEvents = {
 function dropped(all: readonly Conflict[], node: NodeId): string {
   return all
     .map(({ key, kept, lost }) => {
-      const [won, gone] = [kept.map(text).join(", "), lost.map(text).join(", ")];
+      const [won, gone] = [list(kept), list(lost)];
       return `${key} = ${won} has the higher tag, and ${gone} is dropped at ${node}`;
     })
     .join("; ");
@@ -210,9 +210,7 @@ function text(value: unknown): string {
 }
 
 function list(values: readonly unknown[]): string {
-  const words = values.map(text);
-  if (words.length < 3) return words.join(" and ") || "no one";
-  return `${words.slice(0, -1).join(", ")}, and ${words.at(-1)}`;
+  return listOf(values.map(text)) || "no one";
 }
 
 /** The help for each row of the inspector. */
