@@ -235,6 +235,7 @@ test("one explanation level applies to the pane, the log, the lesson, and the gl
     /^old answers/,
     /^usual wait/,
   ]);
+  await expect(page.getByLabel("Headline metrics")).not.toContainText(/\d ms/);
   await page.getByRole("link", { name: "Lesson", exact: true }).click();
   await expect(level("Like I’m five")).toBeChecked();
   await visit(page, "#/glossary");

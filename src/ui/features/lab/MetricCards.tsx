@@ -20,7 +20,7 @@ export function MetricCards() {
   const cards = headlineMetrics(run, guide).flatMap((card) => {
     if (!reword) return card;
     const label = reword(card.label);
-    return label === card.label ? [] : { ...card, label };
+    return label === card.label ? [] : { ...inSeconds(card), label };
   });
   const period = `last ${guide.window / 1_000_000} s`;
   return (
@@ -45,6 +45,12 @@ export function MetricCards() {
       ))}
     </dl>
   );
+}
+
+/** Converts milliseconds to seconds, which a child knows. */
+function inSeconds(card: MetricCard): MetricCard {
+  if (card.unit !== "ms" || card.value === null) return card;
+  return { ...card, value: card.value / 1_000, unit: "seconds" };
 }
 
 function Sparkline({ history, unit }: MetricCard) {
