@@ -24,7 +24,7 @@ test("with one acknowledgment, a failover needs all servers but one", () => {
 
 test("a primary that answers pings isn't replaced when it loses its backups", () => {
   const run = play(scenario, "at 3s cut n1-n2; at 3s cut n1-n3", 40);
-  expect(resultOf(run, "clients-served").reason).toContain("n1 needs 1 of n2, n3");
+  expect(resultOf(run, "clients-served").reason).toContain("n1 needs 1 of n2 and n3");
   expect(metricValueOf(run, "write-semi-synchronous")).toMatchObject({ value: 5_000, stale: true });
 });
 

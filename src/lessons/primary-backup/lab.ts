@@ -74,6 +74,27 @@ export const lab: LabGuide = {
       },
     },
     {
+      metric: { id: "primaries", atLeast: 2 },
+      text: {
+        five: "The old keeper hasn’t heard about the new one. Any photo that only the old keeper has gets erased when they meet again.",
+        student:
+          "The old primary hasn’t heard about the [failover](term:failover), so it still accepts writes. When it rejoins, it discards any that the new primary doesn’t have.",
+        expert:
+          "Sealed backups reject the old epoch’s updates, so the deposed primary can acknowledge a write only if it doesn’t wait for them. Its divergent suffix is truncated when it rejoins.",
+      },
+    },
+    {
+      settings: { replication: "asynchronous" },
+      cut: ["client", "server"],
+      text: {
+        five: "Only the keeper can help a kid, so a kid who can’t reach the keeper has to wait. The ranger picks a new keeper only when his own calls get no answer.",
+        student:
+          "Only the primary serves requests, so a client that can’t reach it has to wait. The operator starts a failover only when its own pings go unanswered.",
+        expert:
+          "The failure detector tests only the path between the operator and the primary, so losing a client’s path is a gray failure.",
+      },
+    },
+    {
       settings: { "wait-for-backup": "off" },
       text: {
         five: "The keeper says “Saved!” before the helpers copy anything. If a helper takes over, the last photos can be missing.",
@@ -126,7 +147,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "The ranger only picks a new keeper when the old one stops answering. If the keeper just can’t reach the helpers or you, you have to wait.",
+        five: "The ranger only picks a new keeper when the old one stops answering. If the keeper just can’t reach the helpers or a kid, the photos have to wait.",
         student:
           "The operator starts a failover only when its own pings go unanswered, and it needs enough servers to finish one. If the primary still answers but can’t reach its backups or a client, those requests keep failing.",
         expert:

@@ -41,13 +41,13 @@ import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
 
-const serving: ServerConfig = {
+const serverConfig: ServerConfig = {
   first: "n1",
   ship: 600 * MILLISECOND,
   fallback: 2 * SECOND,
 };
 
-const operating: OperatorConfig = {
+const operatorConfig: OperatorConfig = {
   first: "n1",
   ping: 600 * MILLISECOND,
   suspicion: 1_600 * MILLISECOND,
@@ -108,8 +108,8 @@ const progress = clientsServed({
 function clusterOf({ servers, delay = "160ms" }: Choices) {
   const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const nodes: NodeSpec[] = [
-    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serving }),
-    { id: "op", kind: OPERATOR, behavior: operator, config: operating },
+    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serverConfig }),
+    { id: "op", kind: OPERATOR, behavior: operator, config: operatorConfig },
     ...nodeGroup(["c1", "c2"], { kind: "client", behavior: caller, config: client }),
   ];
   const layout =
@@ -203,7 +203,7 @@ export const scenario = lesson({
     "no reachable copy": "no one awake has it",
     "reachable copy": "copy to look at",
     "reachable copies": "copies to look at",
-    crashed: "is asleep",
+    crashed: "asleep",
     Pings: "Calls",
     operator: "ranger",
   },

@@ -21,7 +21,7 @@ import { invariantInfo, verdicts } from "./text.ts";
 import type { Epoch } from "./messages.ts";
 import { isKept, logOf, newPrimary, SERVER, type Present } from "./selectors.ts";
 
-// ── Acknowledged writes ─── ────────────────────────────────────────────────────────────────────────────────────
+// ── Acknowledged writes ────────────────────────────────────────────────────────────────────────────────────────
 
 /** A write whose client received an acknowledgment. */
 export interface Acknowledged {
@@ -93,7 +93,11 @@ export function afterStep(
     const { key = "", value } = operation;
     const by = { client: event.node!, op };
     const write: Acknowledged = {
-      ...{ ...by, key, value, event: event.id, at: event.time },
+      ...by,
+      key,
+      value,
+      event: event.id,
+      at: event.time,
       kept: next.guaranteed.has(nameOf(by)),
     };
     next = checked({ ...next, writes: [...next.writes, write] }, world);
@@ -152,7 +156,7 @@ const noAcknowledgedWriteLost: Monitor<Kept> = {
   check: (state) => state.result,
 };
 
-// ── One primary in an epoch ───────────────────────────────────────────────────────────────────────────────────
+// ── One primary per epoch ─────────────────────────────────────────────────────────────────────────────────────
 
 /** The first primary of each epoch. */
 type Primaries = ReadonlyMap<Epoch, { readonly id: NodeId; readonly event: EventId }>;

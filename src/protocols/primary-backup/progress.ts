@@ -1,6 +1,7 @@
 /** The fault model of primary-backup replication: when the primary, or a failover, has to serve a client. */
 import {
   linkFault,
+  listOf,
   MILLISECOND,
   nodeFault,
   nodeSelectors,
@@ -25,7 +26,7 @@ function shortfall(world: World, node: NodeId, servers: readonly NodeId[], neede
   );
   return servers.length - faults.length >= needed
     ? null
-    : `${node} needs ${needed} of ${servers.join(", ")} (${faults[0]})`;
+    : `${node} needs ${needed} of ${listOf(servers)} (${faults[0]})`;
 }
 
 function failoverFault(world: World, operator: NodeId): string | null {

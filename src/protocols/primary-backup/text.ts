@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { formatValue, plural, type LogEvents, type Narration, type NodeId } from "#sdk";
+import { formatValue, listOf, plural, type LogEvents, type Narration, type NodeId } from "#sdk";
 import type { Epoch, LogPosition } from "./messages.ts";
 
 // The child's text follows the lesson's story: a keeper, helpers with albums, and a ranger.
@@ -77,13 +77,13 @@ export const logEvents = {
     n,
     { clients, by, waits }: Answered & { readonly by: NodeId; readonly waits: number },
   ) => ({
-    eli5: `${by} copied the photo, so ${n} can answer ${clients.join(" and ")}.`,
-    expert: `${by} acknowledges the update. Enough backups have it now, so ${n} replies to ${clients.join(" and ")}.`,
+    eli5: `${by} copied the photo, so ${n} can answer ${listOf(clients)}.`,
+    expert: `${by} acknowledges the update. Enough backups have it now, so ${n} replies to ${listOf(clients)}.`,
     source: waits === 1 ? "MySQL manual, semisynchronous replication" : GRAY,
   }),
   "answers-alone": (n, { clients }: Answered) => ({
-    eli5: `${n} is tired of waiting for the helpers and answers ${clients.join(" and ")} anyway.`,
-    expert: `${n} stops waiting for its backups and replies to ${clients.join(" and ")}. It’s asynchronous until they catch up.`,
+    eli5: `${n} is tired of waiting for the helpers and answers ${listOf(clients)} anyway.`,
+    expert: `${n} stops waiting for its backups and replies to ${listOf(clients)}. It’s asynchronous until they catch up.`,
     source: "MySQL manual, rpl_semi_sync_source_timeout",
     weight: "turn",
   }),
@@ -150,7 +150,7 @@ export const logEvents = {
   }),
   "epoch-begun": (n, { epoch, servers }: InEpoch & { readonly servers: readonly NodeId[] }) => ({
     eli5: `${n} needs keeper number ${epoch} and asks, “How many photos do you have?”`,
-    expert: `${n} starts epoch ${epoch} and tells ${servers.join(", ")} to reject updates from older epochs.`,
+    expert: `${n} starts epoch ${epoch} and tells ${listOf(servers)} to reject updates from older epochs.`,
     source: "Oki & Liskov 1988, view change",
   }),
   chose: (n, { primary, length, answered, longest }: Chose) => ({
@@ -158,13 +158,13 @@ export const logEvents = {
       ? `${n} compares the albums and gives ${primary} the crown.`
       : `${primary} answered first, so ${n} hands over the crown without checking the albums.`,
     expert: longest
-      ? `${n} compares ${answered.join(", ")} and promotes ${primary}, which has the most complete log (${plural(length, "{n} entry", "{n} entries")}).`
+      ? `${n} compares ${listOf(answered)} and promotes ${primary}, which has the most complete log (${plural(length, "{n} entry", "{n} entries")}).`
       : `${n} promotes ${primary} (${plural(length, "{n} entry", "{n} entries")}) because it replied first.`,
     source: "Oki & Liskov 1988, view change",
     weight: "turn",
   }),
   "at-work": (n, { epoch, primary }: OfPrimary) => ({
-    eli5: `${n} hears ${primary} in charge. All is well.`,
+    eli5: `${n} hears that ${primary} is still the keeper.`,
     expert: `${n} confirms that ${primary} is the primary for epoch ${epoch}.`,
     weight: "detail",
   }),

@@ -20,5 +20,5 @@ export function remarkOn(screen: Screen, { lost, isRobbed, isForChild, time }: C
   if (screen.isUpload) return isRobbed ? "But it said\n“Saved”!" : null;
   if (screen.photo === "Wedding") return "Best day\never!";
   if (screen.photo !== "Puppy" || lost.length === 0) return null;
-  return lost.includes("Wedding") && !isForChild ? "I married\na puppy?" : "Not you\nagain!";
+  return lost.includes("Wedding") && !isForChild ? "I married\na puppy?" : "The puppy\nagain?";
 }
