@@ -87,9 +87,9 @@ export const lab: LabGuide = {
     {
       cut: ["server", "server"],
       text: {
-        five: "It takes most of the animals to pick a new keeper, who gets a higher number. After that, Grandpa says “Too late!” to the old one.",
+        five: "It takes most of the animals to pick a new keeper, and anyone who still hears the old one says no. Once there’s a new keeper, Grandpa tells the old one, “Too late!”",
         student:
-          "A standby needs a majority of the votes and access to the disk to take over. The old primary may still be running, so the disk rejects its older epoch, which is called [fencing](term:fencing).",
+          "A standby needs a majority to take over, and any server that still hears the primary votes no. After a takeover, the disk rejects the old primary’s requests, which is called [fencing](term:fencing).",
         expert:
           "Safety doesn’t depend on the timeout. The claim is the point of takeover: the disk accepts the old epoch until then and rejects it afterward.",
       },
@@ -106,7 +106,7 @@ export const lab: LabGuide = {
     },
     {
       text: {
-        five: "The keeper keeps calling, “I’m here!” If the calls stop, it takes most of the animals to pick a new one.",
+        five: "The keeper keeps calling, “I’m awake!” If the calls stop, it takes most of the animals to pick a new one.",
         student:
           "The primary sends [heartbeats](term:heartbeat). If they stop, a standby needs a majority of the votes to take over, and requests wait until it has claimed the disk.",
         expert:

@@ -47,7 +47,7 @@ import {
 } from "../../protocols/fenced-failover/pictures.ts";
 import { lab } from "./lab.ts";
 
-const serving: ServerConfig = {
+const serverConfig: ServerConfig = {
   first: "n1",
   heartbeat: 400 * MILLISECOND,
   voteTimeout: 500 * MILLISECOND,
@@ -55,7 +55,7 @@ const serving: ServerConfig = {
   timeout: 2 * SECOND,
 };
 
-const holding: DiskConfig = { access: 30 * MILLISECOND };
+const diskConfig: DiskConfig = { access: 30 * MILLISECOND };
 
 const client: FailoverClientConfig = {
   servers: SERVER,
@@ -88,8 +88,8 @@ const PORTRAIT: Readonly<Record<NodeId, Position>> = {
 const progress = clientsServed({
   // The primary resigns, two elections may be needed, and the client may then have to try every server.
   within: ({ parameters }) =>
-    serving.timeout +
-    2 * (2 * minElectionTimeout(parameters) + 2 * serving.voteTimeout) +
+    serverConfig.timeout +
+    2 * (2 * minElectionTimeout(parameters) + 2 * serverConfig.voteTimeout) +
     numberOf(parameters["servers"]) * client.attempt,
   blockedBy: progressFault,
 });
@@ -97,8 +97,8 @@ const progress = clientsServed({
 function clusterOf({ servers }: Choices) {
   const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const nodes: NodeSpec[] = [
-    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serving }),
-    { id: "disk", kind: DISK, behavior: disk, config: holding },
+    ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serverConfig }),
+    { id: "disk", kind: DISK, behavior: disk, config: diskConfig },
     ...nodeGroup(["c1", "c2"], { kind: "client", behavior: failoverClient, config: client }),
   ];
   const { c1, c2 } = THREE_SERVERS;
@@ -189,6 +189,7 @@ export const scenario = lesson({
     n8: "Pig",
     n9: "Hen",
     Fencing: "Checking",
+    "acting primaries": "crowns",
     primary: "keeper",
     standby: "helper",
     down: "asleep",

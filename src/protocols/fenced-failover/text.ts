@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { formatValue, plural, type LogEvents, type NodeId } from "#sdk";
+import { formatValue, listOf, plural, type LogEvents, type NodeId } from "#sdk";
 import type { Epoch } from "./messages.ts";
 
 // The child's text follows the lesson's story: keepers with numbered crowns, and Grandpa with the album.
@@ -55,8 +55,8 @@ export const logEvents = {
     source: "Fischer, Lynch & Paterson 1985",
   }),
   "asks-for-votes": (n, { epoch, peers }: InEpoch & { readonly peers: readonly NodeId[] }) => ({
-    eli5: `${n} asks ${peers.join(", ")}, “Can I be keeper number ${epoch}?”`,
-    expert: `${n} votes for itself in epoch ${epoch} and requests votes from ${peers.join(", ")}.`,
+    eli5: `${n} asks ${listOf(peers)}, “Can I be keeper number ${epoch}?”`,
+    expert: `${n} votes for itself in epoch ${epoch} and requests votes from ${listOf(peers)}.`,
     source: DAVIDSON,
   }),
   "takes-over-alone": (n, { epoch }: InEpoch) => ({
@@ -91,7 +91,7 @@ export const logEvents = {
   },
   "won-majority": (n, { epoch, votes }: InEpoch & { readonly votes: readonly NodeId[] }) => ({
     eli5: `More than half of the animals voted for ${n}, who shows Grandpa crown number ${epoch}.`,
-    expert: `${n} wins epoch ${epoch} with votes from ${votes.join(", ")} and claims the disk.`,
+    expert: `${n} wins epoch ${epoch} with votes from ${listOf(votes)} and claims the disk.`,
     source: DAVIDSON,
   }),
   "took-over": (n, { epoch, blocks }: InEpoch & { readonly blocks: number }) => ({
@@ -110,7 +110,7 @@ export const logEvents = {
     n,
     { to, epoch, newer }: InEpoch & { readonly to: NodeId; readonly newer: Epoch },
   ) => ({
-    eli5: `${n} hears ${to} in charge and takes off the crown.`,
+    eli5: `${n} hears that ${to} is the keeper and takes off the crown.`,
     expert:
       newer === epoch
         ? `${n} learns that ${to} is also the primary for epoch ${epoch} and yields to it.`
@@ -161,13 +161,13 @@ export const invariantInfo = {
   oneEffectivePrimary: {
     id: "one-effective-primary",
     title: "At most one effective primary",
-    eli5: "Two animals might wear crowns, but only one at a time gets photos into the book.",
+    eli5: "Two animals might wear crowns, but only one at a time gets photos into the album.",
     source: "Budhiraja et al. 1993, Pb1; Burrows 2006 §2.4",
   },
   noAcknowledgedWriteLost: {
     id: "no-lost-write",
     title: "No acknowledged write is lost",
-    eli5: "Once you hear “Got it!” your photo stays in the book.",
+    eli5: "Once you hear “Saved!” your photo stays in the album.",
     source: "Davidson, Garcia-Molina & Skeen 1985",
   },
 };
@@ -182,7 +182,7 @@ export const verdicts = {
     expert: `${by} wrote to the disk in epoch ${epoch} after ${newest.by} claimed epoch ${newest.epoch}, so there are two effective primaries.`,
   }),
   overwritten: (client: string, key: string, value: unknown) => ({
-    eli5: `${client} heard “Got it!” for ${formatValue(value)}, but someone wrote over it.`,
+    eli5: `${client} heard “Saved!” for ${formatValue(value)}, but another photo got glued on top of it.`,
     expert: `${client}’s write ${key} = ${formatValue(value)} was acknowledged, but another primary overwrote its block.`,
   }),
 };
@@ -193,7 +193,7 @@ export const help = {
   voted: "The latest epoch in which this server voted. It votes once per epoch.",
   leader: "The server that it believes is the primary.",
   blocks: "How many blocks it believes are in use. Its next write goes after them.",
-  pending: "Requests that the disk has not answered.",
+  pending: "Requests that the disk hasn’t answered.",
   "highest epoch":
     "The highest epoch that has claimed the disk. With fencing on, it rejects lower ones.",
   overwritten: "The blocks in which one write replaced another.",
