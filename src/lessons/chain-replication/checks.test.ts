@@ -41,6 +41,15 @@ test.each([
   expect(resultOf(play(scenario, script, 45), "clients-served").verdict).toBe("holds");
 });
 
+test("the chain is broken by a cut between neighbors, or by a crash until it’s repaired", () => {
+  const breaksAt = (script: string, seconds: number) =>
+    metricValueOf(play(scenario, script, seconds), "breaks").value;
+  expect(breaksAt("at 1s cut n1-n2", 8)).toBe(1);
+  expect(breaksAt("at 1s cut n1-n3", 8)).toBe(0);
+  expect(breaksAt("at 1s crash n2", 2)).toBe(1);
+  expect(breaksAt("at 1s crash n2", 8)).toBe(0);
+});
+
 test("a cut between neighbors is named as the reason that writes stop", () => {
   expect(resultOf(play(scenario, "at 1s cut n1-n2", 5), "clients-served").reason).toBe(
     "the link from n1 to n2 is cut",

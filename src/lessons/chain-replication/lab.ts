@@ -2,7 +2,7 @@ import { MILLISECOND, SECOND, workloadTraffic, type LabGuide } from "#sdk";
 
 export const lab: LabGuide = {
   about: {
-    five: "Animals sit in a row and pass your note along. When the last animal has it, everyone has it. A teacher watches the row.",
+    five: "The animals pass notes about the plane’s gate and the belt where the bags come out. When the last animal has a note, everyone has it.",
     student:
       "In [chain replication](term:chain-replication), a write enters at the head, passes through every server, and commits at the tail. A master removes servers that stop responding. This chain stores a flight’s gate and its baggage belt.",
     expert:
@@ -12,7 +12,7 @@ export const lab: LabGuide = {
   mainSetting: { parameter: "reads" },
   traffic: workloadTraffic,
   requests: {
-    c1: ["write gate A12", "write gate B48", "write gate C7"],
+    c1: ["write gate 12", "write gate 43", "write gate 7"],
     c2: ["read gate"],
   },
   window: 4 * SECOND,
@@ -20,6 +20,17 @@ export const lab: LabGuide = {
   metrics: [
     { type: "latency" },
     { type: "count", events: ["committed"], label: "writes committed" },
+  ],
+  alarms: [
+    {
+      metric: "breaks",
+      atLeast: 1,
+      outcome: "degraded",
+      headline: {
+        five: "Notes can’t get down the row",
+        student: "The chain is broken, so writes can’t commit",
+      },
+    },
   ],
   explanations: [
     {
@@ -56,7 +67,7 @@ export const lab: LabGuide = {
     {
       cut: ["server", "master"],
       text: {
-        five: "The teacher can’t hear an animal call out, “I’m here!” To her, that’s the same as being asleep.",
+        five: "The teacher can’t hear an animal call out, “I’m awake!” To her, that’s the same as being asleep.",
         student:
           "To the master, a server that’s cut off looks like one that crashed. It removes that server after 3 silent seconds, as long as it can hear another one.",
         expert:
@@ -65,8 +76,9 @@ export const lab: LabGuide = {
     },
     {
       cut: ["server", "server"],
+      metric: { id: "breaks", atLeast: 1 },
       text: {
-        five: "A note has to reach each animal in turn. The teacher only skips animals who stop calling out, “I’m here!”",
+        five: "A note has to reach each animal in turn. The teacher only skips animals who stop calling out, “I’m awake!”",
         student:
           "The master removes only servers that it can’t hear. A cut between neighbors blocks writes for as long as both keep sending heartbeats to the master.",
         expert:
@@ -84,6 +96,14 @@ export const lab: LabGuide = {
       },
     },
     {
+      cut: ["server", "server"],
+      text: {
+        five: "Each animal passes notes only to the next one in the row, so notes don’t need the other lines.",
+        student:
+          "Writes travel only between neighbors in the chain, so they don’t need the other links. With CRAQ, though, a server needs its link to the tail to read a dirty key.",
+      },
+    },
+    {
       settings: { "read-at-tail": "off" },
       text: {
         five: "Any animal answers right away, even from a note that’s still in pencil.",
@@ -96,7 +116,7 @@ export const lab: LabGuide = {
     {
       settings: { reads: "apportioned" },
       text: {
-        five: "You can ask any animal. If their note is still in pencil, they check with the last animal first.",
+        five: "The kids can ask any animal. If their note is still in pencil, they check with the last animal first.",
         student:
           "With [CRAQ](term:craq), any server answers reads. If it has an uncommitted write for that key, it checks with the tail first.",
         expert:
@@ -124,8 +144,8 @@ export const lab: LabGuide = {
     {
       done: "restart",
       text: {
-        five: "Wake n2 up. Who’s last in the row now?",
-        student: "Restart the server. Where in the chain does it rejoin?",
+        five: "Once the teacher skips n2, wake n2 up. Who’s last in the row now?",
+        student: "Once the master has removed n2, restart it. Where in the chain does it rejoin?",
       },
     },
     {
@@ -138,7 +158,7 @@ export const lab: LabGuide = {
     {
       done: "crash master",
       text: {
-        five: "Click the teacher to start a nap. Can you still ask questions?",
+        five: "Click the teacher to start a nap. Do the kids still get answers?",
         student:
           "Crash the master and wait a few seconds. Why do reads stop, even though every server is running?",
       },

@@ -19,7 +19,7 @@ import {
   keys,
   offeredLoad,
   webNode,
-} from "../../protocols/chain-replication/clients.ts";
+} from "../../protocols/chain-replication/client.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/chain-replication/text.ts";
 import { presetTexts } from "./text.ts";
@@ -100,6 +100,9 @@ export const scenario = lesson({
     partition: "door",
     "write gate": "Saving gate",
     "gate =": "gate",
+    "write belt": "Saving belt",
+    "belt =": "belt",
+    "Each board’s big number is the gate": "Each notebook’s big number is the gate",
     "writes committed": "notes saved",
     Reads: "Who answers",
     "Tail only": "The last one",

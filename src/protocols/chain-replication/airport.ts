@@ -12,7 +12,7 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import { GATE, offeredLoad } from "./clients.ts";
+import { GATE, offeredLoad } from "./client.ts";
 import { chainIn, servers } from "./invariants.ts";
 import type { Master } from "./master.ts";
 import { LEASE, LEASED, MASTER, SILENCE, type ChainMessage } from "./messages.ts";

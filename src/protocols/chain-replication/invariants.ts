@@ -18,7 +18,7 @@ import {
   type World,
 } from "#sdk";
 import { invariantInfo, diverged, type logEvents } from "./text.ts";
-import { clientConfig } from "./clients.ts";
+import { clientConfig } from "./client.ts";
 import type { Master } from "./master.ts";
 import { MASTER, SERVER, SILENCE } from "./messages.ts";
 import { commit, EMPTY, lastSeq } from "./replica.ts";
@@ -49,10 +49,12 @@ const updatePropagation = defineChecks<typeof logEvents>().defineInvariant<null>
         const [own, theirs] = [replicaOf(world, node), replicaOf(world, before)];
         if (!own || !theirs) return null;
         const seq = lastSeq(own);
-        const [has, due] = [commit(own).values, commit(theirs, seq).values];
-        const key = Object.keys({ ...has, ...due }).find((name) => has[name] !== due[name]);
+        const [has, expected] = [commit(own).values, commit(theirs, seq).values];
+        const key = Object.keys({ ...has, ...expected }).find(
+          (name) => has[name] !== expected[name],
+        );
         if (key === undefined) return null;
-        const text = diverged(node, before!, seq, key, has[key], due[key]);
+        const text = diverged(node, before!, seq, key, has[key], expected[key]);
         return violated({ ...text, nodes: [before!, node], events: [id] });
       },
     },

@@ -35,7 +35,7 @@ import {
   tradeOff,
   type Desks,
 } from "./airport.ts";
-import { offeredLoad } from "./clients.ts";
+import { offeredLoad } from "./client.ts";
 import { dirtyTimes } from "./dirty-times.ts";
 import { READ_TIME } from "./read-queue.ts";
 import { readsAnywhere } from "./server.ts";
@@ -218,6 +218,20 @@ export const throughput = defineMetric<Served>({
   },
 });
 
+/** Counts the places where a new write would get stuck: stopped servers in the chain, and cuts between neighbors. */
+const breaks = defineMetric<null>({
+  id: "breaks",
+  start: () => null,
+  read(_, world) {
+    const nodes = chainIn(world).map((id) => world.node(id));
+    const broken = nodes.filter(({ status, index }, i) => {
+      const next = nodes[i + 1];
+      return status !== "up" || (next !== undefined && world.network.link(index, next.index)!.cut);
+    });
+    return [metricValue("breaks", "breaks in the chain", broken.length, { kind: "current" })];
+  },
+});
+
 /** Draws an arrow from each server to its successor, unless that link is cut. */
 const chain = figureMetric("chain", (world) => ({
   type: "arrows",
@@ -281,6 +295,7 @@ const desks: typeof throughput = {
 export const metrics = [
   latency,
   throughput,
+  breaks,
   chain,
   readsByServer,
   desks,

@@ -3,6 +3,7 @@ import {
   formatValue,
   integerRange,
   listedValues,
+  listOf,
   plural,
   workloadParameter,
   type LogEvents,
@@ -20,13 +21,13 @@ export const LEASES = "Gray & Cheriton 1989";
 
 export const logEvents = {
   stored: (server, { seq, key, value }: Update) => ({
-    eli5: `${server} copies ${formatValue(value)} from the note.`,
+    eli5: `${server} copies ${key} ${formatValue(value)} from the note.`,
     expert: `${server} stores update ${seq}: ${key} = ${formatValue(value)}.`,
     mark: formatValue(value),
     weight: "detail",
   }),
   committed: (tail, { seq, key, value }: Update) => ({
-    eli5: `${tail} is the last in the row, so everyone has ${formatValue(value)} now.`,
+    eli5: `${tail} is the last in the row, so everyone knows about ${key} ${formatValue(value)} now.`,
     expert: `The tail, ${tail}, commits update ${seq}: ${key} = ${formatValue(value)}.`,
     source: PAPER,
   }),
@@ -41,8 +42,8 @@ export const logEvents = {
     source: LEASES,
   }),
   removed: (_, { servers }: { servers: readonly NodeId[] }) => ({
-    eli5: `The teacher takes ${servers.join(" and ")} out of the row.`,
-    expert: `After 3 s without a heartbeat, the master removes ${servers.join(" and ")} from the chain.`,
+    eli5: `The teacher takes ${listOf(servers)} out of the row.`,
+    expert: `After 3 s without a heartbeat, the master removes ${listOf(servers)} from the chain.`,
     source: PAPER,
     weight: "turn",
   }),
@@ -64,7 +65,7 @@ export const logEvents = {
 export const invariantInfo = {
   id: "update-propagation",
   title: "No server is ahead of the one before it",
-  eli5: "You can be behind the one before you, but you never skip a note.",
+  eli5: "Every animal gets the notes in order and never skips one.",
   source: PAPER,
 };
 
@@ -74,10 +75,10 @@ export const diverged = (
   seq: number,
   key: string,
   has: unknown,
-  due: unknown,
+  expected: unknown,
 ) => ({
-  eli5: `${server} missed a note and has ${formatValue(has)} instead of ${formatValue(due)}.`,
-  expert: `After update ${seq}, ${key} is ${formatValue(due)} at ${predecessor} but ${formatValue(has)} at its successor ${server}.`,
+  eli5: `${server} missed a note and has ${formatValue(has)} instead of ${formatValue(expected)}.`,
+  expert: `After update ${seq}, ${key} is ${formatValue(expected)} at ${predecessor} but ${formatValue(has)} at its successor ${server}.`,
 });
 
 /** Help for the inspector's rows, by name. */

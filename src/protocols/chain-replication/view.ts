@@ -16,7 +16,7 @@ import {
   type NodeRenderer,
   type StateStyle,
 } from "#sdk";
-import { GATE, type Web } from "./clients.ts";
+import { GATE, type Web } from "./client.ts";
 import { help, logEvents } from "./text.ts";
 import type { Decided, Master } from "./master.ts";
 import { LEASE, MASTER, SERVER, type ChainMessage } from "./messages.ts";

@@ -23,7 +23,7 @@ const RATES = [0.25, 0.5, 0.75, 1, 1.5, 2, 4];
 const WIDE = { hall: 190, middle: 300, side: 130, arc: 86, size: 18 };
 const NARROW = { hall: 170, middle: 234, side: 88, arc: 47, size: 13 };
 
-function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
+function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>, isForChild = false) {
   const { id, lease, timeout } = boards.at(-1)!;
   const watches = [
     {
@@ -43,21 +43,22 @@ function watchesOf({ facts: { boards, now }, time }: PictureProps<Airport>) {
   ];
   return watches.map(({ owner, name, countdown, over, effect }) => {
     const left = countdown ? countdown.left - (time - now) * countdown.rate : 0;
+    const remaining = isForChild ? "still ticking" : `${(left / 1e6).toFixed(1)} s left`;
     return {
       owner,
       name,
       effect,
       share: left / (countdown?.span ?? 1),
-      text: left > 0 ? `${(left / 1e6).toFixed(1)} s left` : over,
+      text: left > 0 ? remaining : over,
     };
   });
 }
 
 function Picture(props: PictureProps<Airport>) {
-  const { nodeOf, dialFor } = useEnvironment();
+  const { nodeOf, dialFor, isForChild } = useEnvironment();
   const { width, height } = props;
   const { hall, middle, side, arc, size } = width > 500 ? WIDE : NARROW;
-  const watches = watchesOf(props);
+  const watches = watchesOf(props, isForChild);
   const hue = watches[0]!.share > 0 && watches[1]!.share <= 0 ? "bad" : "orange";
   const rateOf = (id: string) => (nodeOf(id)?.clock?.rate ?? 1e6) / 1e6;
   const hasSpeeds = watches.some(

@@ -211,14 +211,16 @@ interface StopwatchProps {
 
 /** Draws a countdown as its own node sees it, with the words to the right of the origin. */
 export function Stopwatch({ countdown, elapsed, label, over, size }: StopwatchProps) {
+  const { isForChild } = useEnvironment();
   const left = countdown.left - elapsed * countdown.rate;
+  const seconds = isForChild ? `${Math.ceil(left / 1e6)}…` : `${(left / 1e6).toFixed(1)} s`;
   return (
     <>
       <Timer left={left / countdown.span} size={size} />
       <Chip
         x={size / 2 + 3}
         anchor="start"
-        text={left > 0 ? `${label} ${(left / 1e6).toFixed(1)} s` : over}
+        text={left > 0 ? `${label} ${seconds}` : over}
         hue={left > 0 ? "orange" : "gray"}
         size={13}
       />
