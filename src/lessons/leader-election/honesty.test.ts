@@ -9,7 +9,7 @@ const leadership = (script: string, seconds: number) =>
 test("two leaders across one cut link are a violation that wasn't guaranteed", () => {
   const result = leadership("at 3s cut n5-n6", 60);
   expect(result).toMatchObject({ verdict: "violated", guaranteed: false });
-  expect(result.expert).toMatch(/Leaders: n5, n6.*the link from n5 to n6 is cut/);
+  expect(result.expert).toMatch(/Leaders: n5 and n6.*the link from n5 to n6 is cut/);
 });
 
 test("the check names a fault immediately, and resumes after the repair", () => {

@@ -34,7 +34,7 @@ export const lab: LabGuide = {
     {
       settings: { algorithm: "ring" },
       text: {
-        five: "A friend who wakes up sends a card around the circle to pick a captain. If anyone is asleep or can’t pass it along, it never makes it back.",
+        five: "In the card game, no one notices when the captain naps. A friend who wakes up starts a new card, but it can’t get past a sleeping friend or a broken line.",
         student:
           "The ring has no heartbeats, so a crash goes unnoticed. A node starts an election when it restarts, and a candidate wins only if its message makes it through every node and link.",
         expert:
@@ -55,7 +55,7 @@ export const lab: LabGuide = {
     {
       fault: "network",
       text: {
-        five: "A friend who can’t hear the captain asks everyone taller, “Are you there?” If anyone answers, that friend waits.",
+        five: "A friend who can’t hear the captain asks everyone taller, “Are you awake?” If anyone answers, that friend waits.",
         student:
           "A node that can’t hear the leader starts an election. It backs off if any higher node replies OK, and takes over if none does.",
         expert:
@@ -76,7 +76,7 @@ export const lab: LabGuide = {
     {
       fault: "crash",
       text: {
-        five: "If the captain goes quiet, you ask everyone taller, “Are you there?” If nobody answers, you’re the captain.",
+        five: "If the captain goes quiet, you ask everyone taller, “Are you awake?” If nobody answers, you’re the captain.",
         student:
           "A node that stops hearing the leader contacts every higher node and takes over if none responds. When a higher node comes back, it takes the job back.",
         expert:

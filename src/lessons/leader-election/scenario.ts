@@ -72,10 +72,11 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       $900: "Ball",
       "How far does each ID get?": "How far does each card get?",
       down: "asleep",
-      OK: "I’m up!",
+      OK: "I’m awake!",
       forwarded: "passed on",
       candidate: "trying",
       leader: "captain",
+      leads: "is captain",
       "Who would pay Maya’s rent right now?": "Who brings the ball?",
       "acting leaders": "captains",
       Algorithm: "How to pick",
@@ -87,7 +88,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
   };
 }
 
-/** The number of messages at startup grows with the cube of the number of bullies. */
+/** With the bully algorithm, the number of messages at startup grows with the cube of the number of nodes. */
 const MAX_BULLIES = 32;
 
 const START = { algorithm: "bully", nodes: "6", seats: "mixed" };

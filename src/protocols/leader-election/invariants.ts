@@ -12,6 +12,7 @@ import {
   HOLDS,
   isDisturbance,
   isIdle,
+  listOf,
   notChecked,
   notGuaranteed,
   type Micros,
@@ -85,7 +86,7 @@ export const highestWins = defineInvariant<Contest>({
         if (!passedOver) return { called, disturbed };
         const { id: other } = passedOver.spec;
         return violated({
-          eli5: `${node} calls itself captain, though ${other} is awake and taller.`,
+          eli5: `${node} says, “I’m the captain!” But ${other} is awake and taller.`,
           expert: `${node} declares itself the leader, although ${other} has a higher ID and has been reachable since the election started at ${formatSeconds(since)}.`,
           nodes: [node, other],
           events: [id],
@@ -177,8 +178,8 @@ function disagreement({ members }: Group, since: Micros, event: EventId) {
   const nodes = idsOf(members);
   const leaders = idsOf(members.filter(({ stateName }) => stateName === "leader"));
   return {
-    eli5: `${nodes.join(", ")} are one group, but they haven’t agreed on one captain.`,
-    expert: `${nodes.join(", ")} are connected, but haven’t agreed on one leader since ${formatSeconds(since)}. Leaders: ${leaders.join(", ") || "none"}.`,
+    eli5: `${listOf(nodes)} haven’t agreed on one captain.`,
+    expert: `${listOf(nodes)} are connected, but haven’t agreed on one leader since ${formatSeconds(since)}. Leaders: ${listOf(leaders) || "none"}.`,
     nodes,
     events: [event],
   };
@@ -219,7 +220,7 @@ export const oneLeader = defineMonitor<Leadership>({
   check: ({ result }) => result,
 });
 
-// ── At most one leader overall ────────────────────────────────────────────────────────────────────────────────────────
+// ── At most one leader overall ────────────────────────────────────────────────────────────────────────────────────
 
 /** Returns the running nodes that act as the leader. */
 export const leadersIn = ({ nodes }: World): NodeId[] =>
@@ -240,8 +241,8 @@ export const noSplitBrain = defineMonitor<CheckResult>({
     if (nodes.length < 2) return HOLDS;
     if (result.nodes?.join() === nodes.join()) return result;
     return violated({
-      eli5: `There’s more than one captain: ${nodes.join(", ")}.`,
-      expert: `More than one node acts as the leader: ${nodes.join(", ")}.`,
+      eli5: `${listOf(nodes)} each wear a crown.`,
+      expert: `More than one node acts as the leader: ${listOf(nodes)}.`,
       nodes,
       events: [firstEventId(step)],
     }).result;

@@ -51,7 +51,7 @@ const announceWin = action((node) => {
 });
 
 /** The transitions of a node that hasn't joined this election yet. */
-const fresh = [
+const joinElection = [
   { guard: "own ID", target: "leader" },
   { guard: "lower ID", target: "candidate", actions: [discard, startElection] },
   { target: "relaying", actions: forward },
@@ -84,14 +84,14 @@ export const ring = machine({
   states: {
     starting: {
       after: { call: { target: "candidate", actions: startElection } },
-      on: { Election: fresh },
+      on: { Election: joinElection },
     },
-    follower: { on: { Election: fresh } },
+    follower: { on: { Election: joinElection } },
     candidate: participant,
     relaying: participant,
     leader: {
       entry: announceWin,
-      on: { Election: fresh },
+      on: { Election: joinElection },
     },
   },
 });

@@ -17,7 +17,7 @@ export const logEvents = {
     source: `${BULLY}; ${RING}`,
   }),
   silenced: (node, { by }: { readonly by: NodeId }) => ({
-    eli5: `${by} is taller and says, “I’ll take it from here.” So ${node} waits.`,
+    eli5: `${by} is taller and says, “I’ll take over.” So ${node} waits.`,
     expert: `${node} gets an OK from ${by}, which has a higher ID, and waits for the result.`,
     source: BULLY,
   }),
