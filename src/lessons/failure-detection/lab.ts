@@ -83,7 +83,7 @@ export const lab: LabGuide = {
     {
       done: "heal then set detector 1.5s then crash",
       text: {
-        five: "Use “Heal all,” pick 1.5 s, and start another nap. Do the others notice sooner?",
+        five: "Use “Heal all,” count only to 1, and start another nap. Do the others notice sooner?",
         student:
           "Use “Heal all,” set the timeout to 1.5 s, and crash a node. How much sooner is it suspected?",
       },

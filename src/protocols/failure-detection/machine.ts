@@ -1,6 +1,7 @@
 /**
- * A heartbeat failure detector (Chandra & Toueg 1996). Once per period, every node sends a heartbeat to every other node. A node suspects
- * a peer that stays silent for longer than its timeout, and trusts it again when a heartbeat arrives. Nothing is stored on disk.
+ * A heartbeat failure detector (Chandra & Toueg 1996). Once per period, every node sends a heartbeat to every other
+ * node. A node suspects a peer that stays silent for longer than its timeout, and trusts it again when a heartbeat
+ * arrives. Nothing is stored on disk.
  */
 import {
   nodeSelectors,

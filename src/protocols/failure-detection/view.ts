@@ -5,6 +5,7 @@ import {
   createMessageRenderer,
   createRenderer,
   SECOND,
+  listOf,
   type MessageStyles,
   type NodeView,
   type StateStyle,
@@ -94,7 +95,7 @@ const renderer = createRenderer<Member>({
   message: createMessageRenderer(messages),
   view(node) {
     const suspects = node.watches.filter((watch) => watch.suspected).map(({ peer }) => peer);
-    const named = suspects.length > FEW ? `${suspects.length} nodes` : suspects.join(", ");
+    const named = suspects.length > FEW ? `${suspects.length} nodes` : listOf(suspects);
     const caption = named === "" ? timeoutCaption(node) : `suspects ${named}`;
     const cellOf = (watch: Watch) => ({
       text: `${watch.peer}: ${timeoutText(node, watch)}`,

@@ -72,6 +72,7 @@ function Picture(props: PictureProps<Climbers>) {
   const suspects = climbers.flatMap(suspectsOf);
   const suspicionOf = (peer: string) =>
     isForChild && isLab ? `${peer} asleep?` : `suspects ${peer}`;
+  const trustOf = (peer: string) => (isForChild && isLab ? `${peer} awake` : `trusts ${peer}`);
   const rescues = {
     crashed: { text: isForChild ? "Good guess!" : "Rescue!", hue: "good" },
     paused: { text: "Only paused!", hue: "bad" },
@@ -140,7 +141,7 @@ function Picture(props: PictureProps<Climbers>) {
                 <Chip
                   x={1.3 * font}
                   anchor="start"
-                  text={isSuspected ? suspicionOf(peer) : `trusts ${peer}`}
+                  text={isSuspected ? suspicionOf(peer) : trustOf(peer)}
                   hue={isSuspected ? "orange" : "green"}
                   look={isSuspected ? "solid" : "soft"}
                   size={font}

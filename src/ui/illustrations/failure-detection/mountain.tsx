@@ -145,7 +145,11 @@ function Bo(props: Props) {
       {remark && <Bubble x={-8} y={-size / 2 - 2} text={remark} size={font} />}
       <Chip
         y={size / 2 + (isStrip ? 8 : 12)}
-        text={status === "up" || isBlind ? BO : `${BO}: ${problem}`}
+        text={
+          status === "up" || isBlind || (isForChild && status === "paused")
+            ? BO
+            : `${BO}: ${problem}`
+        }
         hue={status === "crashed" && !isBlind && !isForChild ? "bad" : "gray"}
         size={font}
       />

@@ -116,11 +116,11 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           {measure(text, size) + (isNarrow ? 2 : 4) < end - x ? (
             <Text x={(x + end) / 2} y={y} text={text} size={size} />
           ) : (
-            state === "suspects" &&
+            (state === "suspects" || (isForChild && state === "paused")) &&
             end - x > 2 * half && (
               <At x={(x + end) / 2} y={y}>
                 {isForChild ? (
-                  <Emblem name="zzz" size={1.6 * half} />
+                  <Emblem name={state === "paused" ? "cloud" : "zzz"} size={1.6 * half} />
                 ) : (
                   <Helicopter size={Math.min(end - x - 6, 3 * half)} />
                 )}
