@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Campers check who’s still awake, using phones made of cups and string. Each one calls just one friend at a time and passes along any news about the others.",
     student:
-      "The players’ computers run SWIM. Each pings one other member per [protocol period](term:protocol-period), and news about failures rides along. Normally, a suspect can object by raising its incarnation number, which starts at #0. A player who’s declared failed pays $20 to rejoin.",
+      "The players’ computers use SWIM to track who’s still in the game, and rejoining costs $20. Each one pings one other member per [protocol period](term:protocol-period), and news about failures rides along.",
   },
   picture: "group",
   mainSetting: { rule: "indirect-probe" },

@@ -21,6 +21,7 @@ const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 const CHILD_WORDS = {
   "Who’s still in the game?": "Who’s still awake?",
   "Silence versus timeout": "Who speaks up in time?",
+  "routes to": "strings to",
   "Checks per period": "Calls at the same time",
   SWIM: "One call each",
   "All-to-all": "Call everyone",
@@ -41,6 +42,7 @@ const CHILD_WORDS = {
   paused: "daydreaming",
   suspected: "asleep?",
   "wrongly failed": "wrong!",
+  "Indirect probe": "Ask for help",
   "indirect probe": "ask for help",
   "indirect probes": "calls for help",
   "new suspicions": "new question marks",
@@ -74,7 +76,7 @@ function variantFor(members: number) {
     layout,
     portrait: members === 8 ? PORTRAIT_OF_EIGHT : layout,
     names: { ...namesFrom(LETTERS), ...namesFrom(PLAYERS) },
-    childNames: { ...CHILD_WORDS, "Indirect probe": "Ask for help" },
+    childNames: CHILD_WORDS,
   };
 }
 

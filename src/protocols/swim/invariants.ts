@@ -43,7 +43,7 @@ interface Checked {
 }
 
 /** Builds a monitor that checks each step against the fault history. `check` returns null if nothing is wrong. */
-function defineChecks(
+function faultAwareMonitor(
   check: (step: StepView, faults: FaultHistory, world: World) => CheckResult | null,
 ): Pick<Monitor<Checked>, "start" | "observe" | "check"> {
   return {
@@ -73,8 +73,8 @@ function checkAccusations(
     faults: FaultHistory,
     world: World,
   ) => CheckResult | null,
-): ReturnType<typeof defineChecks> {
-  return defineChecks(({ events }, faults, world) => {
+): ReturnType<typeof faultAwareMonitor> {
+  return faultAwareMonitor(({ events }, faults, world) => {
     for (const event of events)
       for (const name of names) {
         const noted = accusationIn(event, name);
@@ -92,7 +92,7 @@ function membersOf({ parameters }: Settings): number {
 }
 
 /** Returns the time in which every member probes every other in round-robin order (§4.3). */
-function reach(settings: Settings): Micros {
+function timeToProbeAll(settings: Settings): Micros {
   return parameters.roundsToReach(membersOf(settings)) * parameters.protocolPeriod(settings);
 }
 
@@ -128,7 +128,7 @@ export const accuracy: Monitor<Checked> = {
     const periods = Math.floor(undisturbed / period);
     const proof = { nodes: [node, whom], events: [event] };
     // A timeout that is too short for a full round guarantees nothing, but its mistakes are still reported.
-    if (undisturbed < Math.min(reach(settings), timeout - PAUSE_SPARED * period))
+    if (undisturbed < Math.min(timeToProbeAll(settings), timeout - PAUSE_SPARED * period))
       return {
         verdict: "unknown",
         guaranteed: false,
@@ -194,7 +194,7 @@ export const noFalseSuspicion: Monitor<Checked> = {
  * timeout, and another round for late updates.
  */
 export function completenessBound(settings: Settings): Micros {
-  return 2 * reach(settings) + parameters.suspicionTimeout(settings, membersOf(settings));
+  return 2 * timeToProbeAll(settings) + parameters.suspicionTimeout(settings, membersOf(settings));
 }
 
 interface Completeness extends Checked {

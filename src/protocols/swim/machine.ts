@@ -8,10 +8,10 @@
  * This is SWIM+Inf.+Susp. from §5, with the round-robin order of §4.3, a fixed set of member names, and three
  * additions from practice:
  * - Every message carries the sender's status and any suspicion of the receiver (Lifeguard's “buddy system,” 2017), so
- * the ack to a probe brings the refutation.
+ *   the ack to a probe brings the refutation.
  * - A member that was wrongly confirmed as failed rejoins with a higher `life` number, which the paper doesn't have.
  * - Once per round, a member pings one failed member (Serf's reconnect), so that the two sides of a partition can
- * merge.
+ *   merge.
  */
 import { protocol, ruleOn, type Received } from "#sdk";
 import type { Ack, SwimMessage } from "./messages.ts";

@@ -73,8 +73,9 @@ export const logEvents = {
   }),
   "hears-refutation": (n, { member, from, incarnation }: UpdateData) => ({
     label: "hears a refutation",
-    eli5: `${from} has newer news: ${member} is awake! ${n} erases the question mark.`,
-    expert: `${n} learns from ${from} that ${member} is alive with incarnation ${incarnation}, which overrides the suspicion.`,
+    eli5: `${n} hears that ${member} is awake and erases the question mark.`,
+    // Incarnation 0 can override a suspicion only if it belongs to a later life.
+    expert: `${n} learns from ${from} that ${member} ${incarnation === 0 ? "has rejoined" : `is alive with incarnation ${incarnation}`}, which overrides the suspicion.`,
     source: "Das, Gupta & Motivala 2002 §4.2",
   }),
   "takes-back": (n, { member, life }: UpdateData) => ({

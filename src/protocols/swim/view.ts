@@ -7,6 +7,7 @@ import {
   createMessageRenderer,
   onDisk,
   createRenderer,
+  listOf,
   type Cell,
   type Message,
   type MessageStyles,
@@ -143,7 +144,7 @@ export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
         },
       }),
       ...statusLineOf(member),
-      rows: [listOf(member), ...newsOf(member)],
+      rows: [membershipCells(member), ...newsOf(member)],
       cells: cellsOf(member),
       fields: [
         ...inMemory({ incarnation }),
@@ -168,7 +169,7 @@ const MAX_INITIALS = 8;
 const SEVERITIES = { alive: "good", suspect: "warning", confirm: "bad" } as const;
 
 /** Draws the membership list as a strip of initials, or counts its live members if the group is too large for that. */
-function listOf({ id, members }: MemberContext): StoredRow {
+function membershipCells({ id, members }: MemberContext): StoredRow {
   const roster = [id, ...Object.keys(members)]
     .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))
     .map((name) => ({ name, severity: SEVERITIES[members[name]?.status ?? "alive"] }));
@@ -187,10 +188,10 @@ function newsOf({ members, life }: MemberContext): StoredRow[] {
   const [failed, suspects] = [withStatus("confirm"), withStatus("suspect")];
   if (failed.length > 0) {
     const text = failed.length === 1 ? `${failed[0]} is out` : `${failed.length} are out`;
-    return [{ value: "dropped", text, title: `Declared ${failed.join(", ")} failed` }];
+    return [{ value: "dropped", text, title: `Declared ${listOf(failed)} failed` }];
   }
   if (suspects.length > 0) {
-    const row = { value: "rumor", pending: true, title: `Suspects ${suspects.join(", ")}` };
+    const row = { value: "rumor", pending: true, title: `Suspects ${listOf(suspects)}` };
     if (suspects.length > 1) return [{ ...row, text: `${suspects.length} suspects` }];
     const { incarnation } = members[suspects[0]!]!;
     const text = incarnation === 0 ? `${suspects[0]}?` : `${suspects[0]}? #${incarnation}`;

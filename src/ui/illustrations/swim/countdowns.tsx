@@ -53,6 +53,8 @@ function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
   // The mark moves up to make room for the handle, and on a phone, for the child's longer label.
   const markY = !dialFor(SETTING) ? 0 : isForChild && width < 500 ? -1.55 * row : -row;
   const size = Math.min(76, 1.7 * row);
+  const spanOf = (micros: number) =>
+    isForChild ? `${Math.round(micros / SECOND)} seconds` : seconds(micros);
   const silence = Math.max(4, xOf(to ?? time) - xOf(from));
   const result = !verdict
     ? "Still in: too slow!"
@@ -63,7 +65,7 @@ function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
       : verdict.isOut
         ? width > 500 && !isForChild
           ? `Out at ${seconds(verdict.at)}, ${seconds(verdict.at - from)} after crashing`
-          : `Took ${seconds(verdict.at - from)}`
+          : `Took ${spanOf(verdict.at - from)}`
         : "“I’m alive!”";
   return (
     <g>
@@ -132,7 +134,7 @@ function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
             anchor="start"
             hue="orange"
             size={width > 500 ? 17 : 13}
-            text={`timeout: ${seconds(countdown.to - countdown.from)}`}
+            text={`${isForChild ? "" : "timeout: "}${spanOf(countdown.to - countdown.from)}`}
           />
         </g>
       )}
@@ -156,7 +158,8 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const isTall = height > 250;
   const track = (height - 26) / (isTall ? 2 : 1);
   const outages = facts.outages.slice(isTall ? -2 : -1);
-  const hasHandle = useEnvironment().dialFor(SETTING) !== null;
+  const { dialFor, isForChild } = useEnvironment();
+  const hasHandle = dialFor(SETTING) !== null;
   const [row, top] = [0.27 * track, 0.53 * track];
   // Until someone is suspected, the timeout is drawn from its known start, or else from now.
   const startOf = (i: number) => Math.max(time, isTall ? STARTS[i]! : 0);
@@ -183,7 +186,7 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
       {Array.from({ length: SPAN / 5 + 1 }, (_, i) => (
         <At key={i} x={xOf(5 * i * SECOND)} y={height - 12}>
           <path d="M0 -18 v7" strokeWidth={2} style={{ stroke: FAINT }} />
-          <Text text={`${5 * i} s`} size={13} />
+          <Text text={`${5 * i}${isForChild ? "" : " s"}`} size={13} />
         </At>
       ))}
       <path

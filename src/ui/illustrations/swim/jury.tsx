@@ -23,6 +23,7 @@ import { FEE } from "./parts/Seat.tsx";
 
 const MATS = ["alive", "suspect", "confirm"] as const;
 const MOODS = { alive: "happy", suspect: "neutral", confirm: "sad" } as const;
+const CHILD_BELIEFS = { alive: "is awake", suspect: "might be asleep", confirm: "is asleep" };
 
 /** The story is about Bo, unless someone has crashed. */
 function trialOf({ players }: Table) {
@@ -37,7 +38,7 @@ function trialOf({ players }: Table) {
 }
 
 function lineOf({ rejoins, incarnation }: Player, isForChild: boolean): string | null {
-  if (rejoins > 0) return isForChild ? "I’m right here!" : `Hi, I’m new.\nHere’s $${FEE}.`;
+  if (rejoins > 0) return isForChild ? "Hey, I’m awake!" : `Hi, I’m new.\nHere’s $${FEE}.`;
   return incarnation > 0 ? `I’m alive, #${incarnation}!` : null;
 }
 
@@ -102,6 +103,10 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
   const pitch = (width - 52) / jurors.length;
   const body = Math.min(1.1 * pitch, room - 18);
   const isNew = accused.rejoins > 0 && !isForChild;
+  const beliefs = isForChild ? CHILD_BELIEFS : STATUS_NAMES;
+  // In the child's story, a friend who really is asleep is nothing to cry about.
+  const moods =
+    isForChild && accused.status === "crashed" ? { ...MOODS, confirm: MOODS.alive } : MOODS;
   return (
     <>
       <Room width={width} height={height} />
@@ -125,7 +130,7 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
             anchor="start"
             size={size}
             hue={HUES[status]}
-            text={`They say: ${isNew && status === "alive" ? "New " : ""}${accused.id} ${STATUS_NAMES[status]}`}
+            text={`They say: ${isNew && status === "alive" ? "New " : ""}${accused.id} ${beliefs[status]}`}
           />
         </g>
       ))}
@@ -147,7 +152,7 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
           x={26 + (i + 0.5) * pitch}
           y={mats[MATS.indexOf(status)]!.y + heading + room / 2 - 15}
         >
-          <Person id={id} size={body} mood={MOODS[status]} />
+          <Person id={id} size={body} mood={moods[status]} />
           <Text y={body / 2 + 9} text={id} size={13} />
           {due !== null && (
             <Explained

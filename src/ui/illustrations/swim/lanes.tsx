@@ -183,7 +183,7 @@ function Detours(props: Props) {
           {id === AMY && (hasAck || isOut) && (
             <Bubble
               y={-size / 2 - 6}
-              text={`${BO}’s\n${isOut ? "gone" : "here"}!`}
+              text={`${BO}’s\n${isOut ? (isForChild ? "asleep" : "gone") : "here"}!`}
               hue={isOut ? "bad" : "good"}
               size={width > 500 ? 18 : 13}
             />
@@ -191,7 +191,9 @@ function Detours(props: Props) {
           {id === BO && isPinged && !isOut && (
             <Bubble y={-size / 2 - 6} text={"Still\nhere!"} size={width > 500 ? 18 : 13} />
           )}
-          {id === BO && isOut && <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />}
+          {id === BO && isOut && !isForChild && (
+            <Chip y={-size / 2 - 16} text="out" hue="bad" look="solid" />
+          )}
         </At>
       ))}
     </g>
