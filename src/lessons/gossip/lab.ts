@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "It’s a snow day! Kids pull names from a hat and call each other to spread the news around the school.",
     student:
-      "The fans’ phones spread news of the show by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
+      "The fans’ phones spread the name of the show’s city by contacting random peers in rounds. This [gossip](term:rumor-mongering) needs no coordinator, and the number of rounds grows only logarithmically with the group’s size.",
   },
   picture: "field",
   mainSetting: { parameter: "mode" },
@@ -93,7 +93,7 @@ export const lab: LabGuide = {
     {
       settings: { mode: "pull" },
       text: {
-        five: "Everyone calls around and asks, “Anything new?” The phones keep ringing even when there’s no news.",
+        five: "Everyone calls around and asks, “Any news?” The phones keep ringing even when there’s no news.",
         student:
           "With [pull](term:push-and-pull), every node asks random peers in every round. An update starts slowly and finishes quickly, and messages flow even when nothing is new.",
         expert:
@@ -121,7 +121,7 @@ export const lab: LabGuide = {
     {
       done: "partition then fire then heal",
       text: {
-        five: "Right-click a kid to start some news. When the news stops spreading, use “Heal all.” Does everyone find out?",
+        five: "Right-click a kid and pick “Make an update” to start some news. When the news stops spreading, use “Heal all.” Does everyone find out?",
         student:
           "Right-click a node and make an update there. When the update stops spreading, use “Heal all.” Does the other side catch up?",
       },

@@ -16,13 +16,16 @@ import { AVATARS, childWords, FANS, parameters, rules } from "./text.ts";
 const namesFrom = (names: readonly string[]) =>
   Object.fromEntries(names.map((name, i) => [`n${i + 1}`, name]));
 
+/** Returns names for a crowd. Everyone after the story's cast gets a number, as in “Fan 21.” */
+const crowdNames = (count: number, noun: string) =>
+  namesFrom(Array.from({ length: count }, (_, i) => FANS[i] ?? `${noun} ${i + 1}`));
+
 /** The largest crowd in which every fan gets a display name. */
 const MAX_NAMED = 120;
 
 /** Pictures and arrows are only for a small cluster. Among dots, they would add clutter and work in every frame. */
 const SMALL_CLUSTER = {
   emblems: namesFrom(AVATARS),
-  childNames: { ...namesFrom(FANS), ...childWords },
   board: { figure: "told", side: "below" },
 } as const;
 
@@ -33,7 +36,8 @@ const variantFor = (count: number) => ({
   pace: count < 1_000 ? 0.5 : 0.25,
   board: { figure: "groups-over-time", side: "below" } as const,
   ...(count <= MAX_NAMED && {
-    names: namesFrom(Array.from({ length: count }, (_, i) => FANS[i] ?? `Fan ${i + 1}`)),
+    names: crowdNames(count, "Fan"),
+    childNames: { ...crowdNames(count, "Kid"), ...childWords },
   }),
   ...(count <= FANS.length && SMALL_CLUSTER),
 });
@@ -45,7 +49,6 @@ const showtime = fixedPicture("showtime", {
 
 export const scenario = lesson({
   id: "gossip",
-  childNames: childWords,
   ...variantFor(100),
   variant: ({ members: count }) => variantFor(numberOf(count)),
   links: () => LINK_CONDITIONS,

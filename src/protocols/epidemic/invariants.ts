@@ -84,14 +84,14 @@ export const everyoneHears: Monitor<Delivery> = {
     const wasComplete = !restarts && census.known === census.up && state.census.known === census.up;
     const result = wasComplete
       ? state.result
-      : checked(census, { fault, since, event }, state.result, world);
+      : checkDelivery(census, { fault, since, event }, state.result, world);
     if (census === state.census && !restarts && result === state.result) return state;
     return { census, fault, since, event, result };
   },
   check: (state) => state.result,
 };
 
-function checked(
+function checkDelivery(
   census: Census,
   { fault, since, event }: Pick<Delivery, "fault" | "since" | "event">,
   before: CheckResult,

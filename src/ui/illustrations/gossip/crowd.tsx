@@ -274,7 +274,7 @@ function Tally(props: Props) {
         key={text}
         x={width / 2 + (i - 0.5) * 170}
         y={18}
-        text={`${facts.fans.filter((fan) => screenOf(fan) === text).length} have ${city}`}
+        text={`${facts.fans.filter((fan) => screenOf(fan) === text).length} ${isForChild ? "heard:" : "have"} ${city}`}
         hue={hueOf(city)}
       />
     ));
@@ -409,9 +409,10 @@ function Picture(props: Props) {
         <Messages {...props} />
       )}
       <Remark {...props} round={roundAt(props)} />
-      {!facts.isOver && (
-        <At x={cx} y={cy + iy - (width > 500 ? 40 : 28)}>
-          <Boost round={roundAt(props)} isWide={width > 500} />
+      {/* A phone has no room for the strip, so there the learner uses the exercise's own buttons. */}
+      {!facts.isOver && width > 500 && (
+        <At x={cx} y={cy + iy - 40}>
+          <Boost round={roundAt(props)} />
         </At>
       )}
     </g>

@@ -120,7 +120,7 @@ function Chart({
             {hasMissing && fits(total - count, round) && (
               <Explained
                 as="Not yet: fans without the update after that round"
-                forChild="Not yet: kids who haven’t heard"
+                forChild="Waiting: kids who haven’t heard"
               >
                 <Text y={14} text={`${total - count}`} hue="orange" size={size} />
               </Explained>

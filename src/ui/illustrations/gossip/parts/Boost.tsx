@@ -12,14 +12,15 @@ import {
 
 export const BOOST = "set boost";
 
+const [PITCH, ICON] = [62, 44];
+
 /** Draws the strip centered on the origin, and nothing unless the learner can choose the round. */
-export function Boost({ round, isWide }: { readonly round: number; readonly isWide: boolean }) {
+export function Boost({ round }: { readonly round: number }) {
   const dial = useEnvironment().dialFor(BOOST);
   if (!dial) return null;
   const { value, stops } = dial;
-  const [pitch, icon] = isWide ? [62, 44] : [35, 28];
-  const xOf = (stop: number) => (stop - (stops.length - 1) / 2) * pitch;
-  const width = stops.length * pitch + 16;
+  const xOf = (stop: number) => (stop - (stops.length - 1) / 2) * PITCH;
+  const width = stops.length * PITCH + 16;
   return (
     <g>
       <rect
@@ -34,23 +35,18 @@ export function Boost({ round, isWide }: { readonly round: number; readonly isWi
         <g key={stop}>
           {stop > 0 && (
             <rect
-              x={xOf(stop) - pitch / 2 + 2}
+              x={xOf(stop) - PITCH / 2 + 2}
               y={-13}
-              width={pitch - 4}
+              width={PITCH - 4}
               height={26}
               rx={6}
               style={{ fill: tint("good", stop <= round ? 0.5 : 0.08), stroke: color("good") }}
             />
           )}
-          <Text
-            x={xOf(stop)}
-            y={26}
-            text={stop === 0 ? "None" : isWide ? `Round ${stop}` : `${stop}`}
-            size={13}
-          />
+          <Text x={xOf(stop)} y={26} text={stop === 0 ? "None" : `Round ${stop}`} size={13} />
         </g>
       ))}
-      <Emblem name="megaphone" x={xOf(value)} y={-18 - icon / 2} size={icon} />
+      <Emblem name="megaphone" x={xOf(value)} y={-18 - ICON / 2} size={ICON} />
       <Handle setting={BOOST} at={(stop) => [xOf(stop), 0]} isBare />
     </g>
   );

@@ -88,12 +88,17 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
         <Emblem name="zzz" x={0.47 * size} y={-0.25 * size} size={0.4 * size} />
       )}
       {isHidden && <Mark kind="unknown" x={0.47 * size} y={0.2 * size} size={0.42 * size} />}
-      {state === "down" && <Mark kind="cross" x={0.45 * size} y={0.1 * size} />}
+      {state === "down" &&
+        (isForChild ? (
+          <Emblem name="zzz" x={0.47 * size} y={-0.25 * size} size={0.4 * size} />
+        ) : (
+          <Mark kind="cross" x={0.45 * size} y={0.1 * size} />
+        ))}
       <Chip
         y={size / 2 + 6}
         text={you === id ? "You" : id}
         hue={mood === "sad" ? "bad" : hue}
-        look={state === "down" ? "gone" : look}
+        look={state === "down" && !isForChild ? "gone" : look}
         size={13}
       />
     </Clickable>
