@@ -3,7 +3,7 @@ import { alarms, clientCut, lostMajority, noLeader } from "../../protocols/raft/
 
 export const lab: LabGuide = {
   about: {
-    five: "The animals on Mia’s soccer team need a captain to keep track of where they’ll play. If the captain stops calling, they vote for a new one.",
+    five: "Mia’s soccer team needs a captain. If the captain stops calling, the animals vote for a new one.",
     student:
       "The servers elect a [leader](term:leader) to handle Alice’s bookings for a show and a band practice. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
@@ -21,16 +21,6 @@ export const lab: LabGuide = {
   explanations: [
     lostMajority,
     {
-      settings: { "random-timeouts": "off" },
-      text: {
-        five: "All the egg timers are set to the same time. Friends whose timers ring together all want to be captain, so they can split the votes.",
-        expert:
-          "Without randomization, only jitter in message delays separates the timers. Election Safety still holds, but liveness depends on one server getting about a message delay ahead.",
-        student:
-          "The timeouts aren’t random, so followers that lose the leader often become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
-      },
-    },
-    {
       cut: ["server", "server"],
       text: {
         five: "A friend who can’t hear the captain asks for a vote. It takes more than half of the team to pick a captain or to settle a plan.",
@@ -40,8 +30,18 @@ export const lab: LabGuide = {
           "A follower can’t tell a cut link from a crashed leader. Winning an election and committing a write both take a [majority](term:majority), so Alice needs to reach a leader that has one.",
       },
     },
-    noLeader,
     clientCut,
+    {
+      settings: { "random-timeouts": "off" },
+      text: {
+        five: "All the egg timers are set to the same time. Friends whose timers ring together all want to be captain, so they can split the votes.",
+        expert:
+          "Without randomization, only jitter in message delays separates the timers. Election Safety still holds, but liveness depends on one server getting about a message delay ahead.",
+        student:
+          "The timeouts aren’t random, so followers that lose the leader often become candidates at nearly the same time. That can cause one [split vote](term:split-vote) after another.",
+      },
+    },
+    noLeader,
     {
       down: "server",
       text: {
@@ -49,7 +49,7 @@ export const lab: LabGuide = {
         expert:
           "A cluster of 2f + 1 servers tolerates f crashes. A restarted server reloads currentTerm, votedFor, and its log from disk, and rejoins as a follower.",
         student:
-          "A leader needs only a [majority](term:majority), so the cluster can do without a crashed server. That server restarts as a follower, even if it used to lead.",
+          "A leader needs only a [majority](term:majority), so it can keep going. A crashed server restarts as a follower, even if it used to lead.",
       },
     },
     {

@@ -8,6 +8,7 @@ import {
   describeOperation,
   formatValue,
   integerRange,
+  placeAt,
   withPlace,
   type NodeRenderer,
   type OperationSpec,
@@ -78,8 +79,10 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   "election timer": "egg timer",
   partition: "wall",
   show: "game",
+  book: "pick",
   Book: "Pick",
   Booked: "Picked",
+  "Practice in": "Practice:",
   x: "plan",
   y: "next",
   Rome: "Zoo",
@@ -88,6 +91,10 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   Paris: "Lake",
   Kyiv: "Farm",
   Bern: "Gym",
+  // In the lab, the clients also book the 27 cities after Kyiv. The team plays at places such as the rink instead.
+  ...Object.fromEntries(
+    Array.from({ length: 27 }, (_, i) => [placeAt(37 + i), placeAt(9 + (i % 23))]),
+  ),
   "no-op": "Hi!",
   "Random timeouts": "Surprise timers",
 };

@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   formatSeconds,
+  listOf,
   type LogEvents,
   type LogText,
   type Micros,
@@ -134,8 +135,6 @@ const CHANGE_REJECTIONS: Readonly<Record<ChangeRejection, Reason>> = {
   },
 };
 
-const list = (nodes: readonly NodeId[]) => nodes.join(", ");
-
 export const logEvents = {
   "pre-vote-started": (n, { term }: InTerm) => ({
     label: "pre vote started",
@@ -176,7 +175,7 @@ export const logEvents = {
   "election-lost": (n, { term, refused }: Votes) => ({
     label: "election lost",
     eli5: `Too many friends said no, so ${n} can't win election ${term}.`,
-    expert: `${n} was rejected by ${list(refused)} in term ${term}. It can no longer reach a majority, so it became a follower.`,
+    expert: `${n} was rejected by ${listOf(refused)} in term ${term}. It can no longer reach a majority, so it became a follower.`,
     source: "Raft §5.2",
     weight: "turn",
   }),
@@ -186,7 +185,7 @@ export const logEvents = {
   ) => ({
     label: "election won",
     eli5: `${n} is captain number ${term}! ${votes.length} friends said yes, and that's more than half.`,
-    expert: `${n} won term ${term} with votes from ${list(votes)}${empty ? " and appended a no-op entry" : ""}.`,
+    expert: `${n} won term ${term} with votes from ${listOf(votes)}${empty ? " and appended a no-op entry" : ""}.`,
     source: "Raft §5.2, §8",
     weight: "turn",
   }),
@@ -213,7 +212,7 @@ export const logEvents = {
   "lost-quorum": (n, { term, heard }: InTerm & { readonly heard: readonly NodeId[] }) => ({
     label: "lost quorum",
     eli5: `Too few friends are answering, so ${n} stops being captain.`,
-    expert: `${n} heard from ${heard.length === 0 ? "no followers" : `only ${list(heard)}`} for an election timeout. That isn't a majority, so it stepped down in term ${term}.`,
+    expert: `${n} heard from ${heard.length === 0 ? "no followers" : `only ${listOf(heard)}`} for an election timeout. That isn't a majority, so it stepped down in term ${term}.`,
     source: "Ongaro 2014 §6.2",
     weight: "turn",
   }),
@@ -269,8 +268,8 @@ export const logEvents = {
   }),
   "read-confirmed": (n, { clients, index }: At & { readonly clients: readonly NodeId[] }) => ({
     label: "read confirmed",
-    eli5: `More than half say that ${n} is still captain, so ${n} answers ${list(clients)}.`,
-    expert: `A majority confirmed that ${n} was still the leader, so it answered ${list(clients)} from its state at entry ${index} or later.`,
+    eli5: `More than half say that ${n} is still captain, so ${n} answers ${listOf(clients)}.`,
+    expert: `A majority confirmed that ${n} was still the leader, so it answered ${listOf(clients)} from its state at entry ${index} or later.`,
     source: "Ongaro 2014 §6.4",
   }),
   "read-unconfirmed": (n, { client }: OfClient) => ({
@@ -295,11 +294,11 @@ export const logEvents = {
     label: "change requested",
     eli5:
       servers.length > 0
-        ? `${client} asks to change the team: ${what}. First, ${list(servers)} must copy the notebook.`
+        ? `${client} asks to change the team: ${what}. First, ${listOf(servers)} must copy the notebook.`
         : `${client} asks to change the team: ${what}.`,
     expert:
       servers.length > 0
-        ? `${client} sent ${n} the change ${what}. First, ${list(servers)} must catch up without voting.`
+        ? `${client} sent ${n} the change ${what}. First, ${listOf(servers)} must catch up without voting.`
         : `${client} sent ${n} the change ${what}.`,
     source: "Ongaro 2014 §4.2.1",
     weight: "turn",
@@ -308,17 +307,17 @@ export const logEvents = {
     label: "change appended",
     eli5: joint
       ? `${n} writes down both the old team and the new team. For now, more than half of each team has to say yes.`
-      : `${n} writes down the new team: ${list(voters)}.`,
+      : `${n} writes down the new team: ${listOf(voters)}.`,
     expert: joint
-      ? `${n} appended the joint configuration of ${list(old)} and ${list(voters)}. Elections and commits now need a majority of each.`
-      : `${n} appended the configuration ${list(voters)} and uses it immediately, before it commits.`,
+      ? `${n} appended the joint configuration of ${listOf(old)} and ${listOf(voters)}. Elections and commits now need a majority of each.`
+      : `${n} appended the configuration ${listOf(voters)} and uses it immediately, before it commits.`,
     source: "Raft §6; Ongaro 2014 §4.1",
     weight: "turn",
   }),
   "joint-left": (n, { voters }: Pick<Members, "voters">) => ({
     label: "joint left",
-    eli5: `Both teams said yes, so ${n} writes down just the new team: ${list(voters)}.`,
-    expert: `The joint configuration is committed, so ${n} appended the new configuration: ${list(voters)}.`,
+    eli5: `Both teams said yes, so ${n} writes down just the new team: ${listOf(voters)}.`,
+    expert: `The joint configuration is committed, so ${n} appended the new configuration: ${listOf(voters)}.`,
     source: "Raft §6, Figure 11",
     weight: "turn",
   }),
@@ -326,10 +325,10 @@ export const logEvents = {
     label: "change committed",
     eli5: joint
       ? "More than half of each team has copied the page with both teams."
-      : `It's settled! The new team is ${list(voters)}.`,
+      : `It's settled! The new team is ${listOf(voters)}.`,
     expert: joint
-      ? `${n} committed the joint configuration of ${list(old)} and ${list(voters)}.`
-      : `${n} committed the configuration ${list(voters)}, so the next change can begin.`,
+      ? `${n} committed the joint configuration of ${listOf(old)} and ${listOf(voters)}.`
+      : `${n} committed the configuration ${listOf(voters)}, so the next change can begin.`,
     source: "Raft §6; Ongaro 2014 §4.1",
   }),
   "change-refused": (n, { client, reason }: ChangeRefused) => {
@@ -343,8 +342,8 @@ export const logEvents = {
   },
   "removed-steps-down": (n, { voters, term }: InTerm & Pick<Members, "voters">) => ({
     label: "removed steps down",
-    eli5: `${n} has left the team, so ${list(voters)} will pick a new captain.`,
-    expert: `${n} isn't in the committed configuration (${list(voters)}), so it stepped down in term ${term}.`,
+    eli5: `${n} has left the team, so ${listOf(voters)} will pick a new captain.`,
+    expert: `${n} isn't in the committed configuration (${listOf(voters)}), so it stepped down in term ${term}.`,
     source: "Raft §6; Ongaro 2014 §4.2.2",
     weight: "turn",
   }),

@@ -4,6 +4,7 @@ import {
   defineChecks,
   disksSurvive,
   withoutEntry,
+  listOf,
   majority,
   readClock,
   readMonotonic,
@@ -226,7 +227,7 @@ function checkCandidate(
     if (inContact.length < majority(raft.peers.length + 1)) continue;
     const names = inContact.map((node) => node.spec.id);
     return violated({
-      ...verdicts.leaderDeposed(id, raft.currentTerm, names.join(", "), leading),
+      ...verdicts.leaderDeposed(id, raft.currentTerm, listOf(names), leading),
       nodes: [id, leading.id],
       events: [became(step, "candidate") || firstEventId(step)],
     });

@@ -38,7 +38,6 @@ const LONG_WAIT = 700_000;
 
 const ROLE_HUES: Readonly<Record<string, Hue>> = {
   leader: "orange",
-
   down: "gray",
 };
 
@@ -47,7 +46,7 @@ interface SeatProps {
   readonly layout: Layout;
   /** How much of the server the learner may see. A message tells only its sender's term and role. */
   readonly sight: "all" | "term" | "none";
-  /** The share of the longest timeout that is left on its timer. */
+  /** The fraction of the longest timeout that is left on its timer. */
   readonly left: number | null;
   /** Whether another server has a higher term. */
   readonly isBehind: boolean;
@@ -227,7 +226,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         : remarkOn(reachable, Boolean(nodeOf("c1")?.outcomes));
   const bubble = {
     x: 0.42 * person,
-    y: isWide ? -18 : -8,
+    y: isWide ? -18 : -11,
     side: "right",
     size: isWide ? 16 : 13,
   } as const;

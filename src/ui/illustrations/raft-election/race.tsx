@@ -23,7 +23,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { roleOf } from "./parts/layout.ts";
-import { remarkOn } from "./parts/remark.ts";
+import { remarkOn, type Remark } from "./parts/remark.ts";
 import { Results } from "./parts/Results.tsx";
 
 /** How long a runner's pair of steps takes, in simulated µs. */
@@ -150,8 +150,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
     wait?.to &&
     wait.to - wait.from <= GOAL.wait &&
     servers.every(({ term }) => term <= GOAL.elections);
-  const praise = isOnTarget ? ({ text: "Just right!", mood: "happy" } as const) : null;
-  const remark = isToScale ? praise : remarkOn(servers, false);
+  const verdict: Remark | null = isOnTarget
+    ? { text: "Just right!", mood: "happy" }
+    : wait?.to && isForChild
+      ? { text: "Not quite …", mood: "worried" }
+      : null;
+  const remark = isToScale ? verdict : remarkOn(servers, false);
   const bubble = { x: 0.36 * top, side: "right", size: isWide ? 16 : 13 } as const;
   return (
     <>
@@ -259,16 +263,12 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
               />
             )}
             {role === "leader" && <Crown x={bell} size={0.9 * size} />}
-            {left !== null && isFull && (!isNearStart || finish - x > size + 30) && (
+            {left !== null && isFull && !isForChild && (!isNearStart || finish - x > size + 30) && (
               <Text
                 x={x + (isNearStart ? 1 : -1) * (size / 2 + 9)}
                 y={-4}
                 anchor={isNearStart ? "start" : "end"}
-                text={
-                  isForChild
-                    ? ""
-                    : `${(left / 1e6).toFixed(1)} s${isWide && !isToScale ? " left" : ""}`
-                }
+                text={`${(left / 1e6).toFixed(1)} s${isWide && !isToScale ? " left" : ""}`}
                 size={isWide ? 16 : 13}
               />
             )}
@@ -311,12 +311,14 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
             strokeWidth={4}
             style={{ fill: "none", stroke: EDGE }}
           />
-          <Text
-            x={width - 10}
-            anchor="end"
-            text={`timers:${isWide ? " " : "\n"}${seconds(longest / 2)} to ${seconds(longest)} s`}
-            size={isWide ? 17 : 13}
-          />
+          {!isForChild && (
+            <Text
+              x={width - 10}
+              anchor="end"
+              text={`timers:${isWide ? " " : "\n"}${seconds(longest / 2)} to ${seconds(longest)} s`}
+              size={isWide ? 17 : 13}
+            />
+          )}
           {/* A timer can be up to twice as long as the timeout. */}
           <Handle setting="set election-timeout" at={(timeout) => [finishOf(2 * timeout), 0]} />
         </At>

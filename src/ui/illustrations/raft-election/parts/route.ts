@@ -3,7 +3,7 @@ import type { Point, Traveler } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 
 /** How high an arch rises, by the number of seats that it spans. */
-const RISES = { wide: [0, 18, 40, 64, 88], narrow: [0, 14, 24, 40, 50] };
+const RISES = { wide: [0, 18, 40, 64, 88], narrow: [0, 14, 24, 37, 50] };
 
 /** Returns the arch between two servers, or the line between Alice and a server. */
 export function routeOf(a: string, b: string, { xOf, seatOf, top, isWide, enclosure }: Layout) {
