@@ -3,9 +3,9 @@ import { alarms, clientCut, lostMajority, noLeader } from "../../protocols/raft/
 
 export const lab: LabGuide = {
   about: {
-    five: "The animals on Mia and Ben’s soccer team each keep a notebook of games. The captain writes each new game down and calls the others so they can copy it.",
+    five: "Each animal on Mia and Ben’s soccer team has a notebook of games. The captain writes each game down, and the others copy it.",
     student:
-      "Each server keeps a copy of the same [log](term:log) of Alice and Bob’s bookings for a show and a band practice. The leader appends every request, sends it to the followers with AppendEntries (“copy”), and responds once the entry is [committed](term:commit).",
+      "Each server keeps a [log](term:log) of Alice and Bob’s bookings. The leader copies every request to the followers and responds once it’s [committed](term:commit).",
   },
   picture: "trains",
   mainSetting: { rule: "log-matching-check" },

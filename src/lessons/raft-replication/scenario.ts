@@ -155,7 +155,7 @@ const presets = definePresets(presetTexts, {
   ]),
 });
 
-/** Linearizability, under a title that the story's reader can follow. */
+/** Linearizability, with a title in plain words. */
 const freshReads = {
   ...assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
   title: "Reads see the latest booking: linearizability",
@@ -204,7 +204,6 @@ const own = lesson({
   names: raftNames,
   childNames: {
     ...raftChildNames,
-    book: "pick",
     read: "ask",
     asks: "Me!",
     "Off to": "To the",
@@ -212,6 +211,7 @@ const own = lesson({
     "Each train is one server’s log": "The team’s notebooks",
     "The leader and one follower, up close": "Two notebooks, up close",
     entries: "lines",
+    Partition: "Wall",
     term: "captain",
     "consistency check": "check the line before",
     "Consistency check": "Check the line before",

@@ -219,7 +219,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       {hasBooking && bookedAt >= 0 && (
         <Booking
           message={booking}
-          x={lead + 5}
+          x={5}
           clientY={(isWide ? 0.6 : 0.45) * banner}
           serverY={yOf(bookedAt)}
         />
