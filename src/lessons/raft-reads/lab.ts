@@ -5,7 +5,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals on a soccer team write down where the next game is. Mia and Ben call to ask. Will they always hear the newest plan?",
     student:
-      "Raft servers store the place of the next show, which two clients mostly read. A follower can lag behind and a leader can be replaced without knowing it, so a careless read can be [stale](term:stale-read).",
+      "Alice and Bob ask Raft servers where their next show is. A follower can lag behind, and a leader can be replaced without knowing it, so a read can be [stale](term:stale-read).",
   },
   picture: "airport",
   mainSetting: { parameter: "reads" },
@@ -43,16 +43,6 @@ export const lab: LabGuide = {
     lostMajority,
     noLeader,
     {
-      settings: { reads: "lease", "read-index": "on" },
-      text: {
-        five: "The friends promise not to pick a new captain until their egg timers ring. While that promise lasts, the captain answers you right away.",
-        student:
-          "The leader answers reads by itself while it holds a [lease](term:lease), which a majority renews with each heartbeat. Leases rely on bounded clock drift.",
-        expert:
-          "The lease runs for E / ε from the time that the last acknowledged round was sent. After that, reads fall back to ReadIndex. Safety requires the ratio of any two clock rates to stay within ε.",
-      },
-    },
-    {
       settings: { reads: "log" },
       text: {
         five: "The captain writes even your question in the notebook. You get an answer when more than half of the friends have it.",
@@ -77,11 +67,21 @@ export const lab: LabGuide = {
       text: {
         five: "The captain needs a friend to say, “You’re still captain!” Mia and Ben have to reach a captain who can hear one.",
         student:
-          "With [ReadIndex](term:readindex), a leader that’s cut off from the majority can’t answer. Clients on the minority side get no response instead of a stale one.",
-        expert: "ReadIndex needs a quorum round, so a minority can’t serve reads.",
+          "A leader that’s cut off from the majority can’t answer without a [lease](term:lease). Clients on its side then get no response instead of a stale one.",
+        expert: "ReadIndex and lease renewal both need a quorum round.",
       },
     },
     clientCut,
+    {
+      settings: { reads: "lease" },
+      text: {
+        five: "The friends promise not to pick a new captain until their egg timers run out. While that promise lasts, the captain answers you right away.",
+        student:
+          "The leader answers reads by itself while it holds a [lease](term:lease), which a majority renews with each heartbeat. Leases rely on bounded clock drift.",
+        expert:
+          "The lease runs for E / ε from the time that the last acknowledged round was sent. After that, reads fall back to ReadIndex. Safety requires the ratio of any two clock rates to stay within ε.",
+      },
+    },
     {
       text: {
         five: "Before answering, the captain asks, “Am I still your captain?” More than half of the team has to agree.",

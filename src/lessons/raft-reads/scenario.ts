@@ -168,7 +168,7 @@ const own = lesson({
     "Off to": "To the",
     "no lease": "has to ask",
     "won’t vote": "promise",
-    "can vote": "Ding!",
+    "can vote": "all done",
     "clock at": "timer speed",
     "Read mode": "Who answers",
     ReadIndex: "Ask first",

@@ -106,7 +106,7 @@ function Bar({ from, to, y, thickness, size, hue, text, covered = to, isGhost }:
 }
 
 function Picture({ facts, width, height, time }: PictureProps<Leases>) {
-  const { measure } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const { chart, desks, requests, cutAt, renewedAt } = facts;
   const isWide = width > 500;
   const { banner, left, top, pitch, bar, clients, row, size } = isWide ? WIDE : NARROW;
@@ -147,14 +147,14 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
       {ticks.map((second) => (
         <At key={second} x={xOf(second * SECOND)}>
           <path d={`M0 ${top} V${axis}`} style={{ stroke: FAINT }} />
-          <Text y={axis + 13} text={`${second} s`} hue="gray" size={13} />
+          {!isForChild && <Text y={axis + 13} text={`${second} s`} hue="gray" size={13} />}
         </At>
       ))}
       <Text
         x={8}
         y={axis + 13}
         anchor="start"
-        text={isWide ? "real time" : ""}
+        text={isForChild ? "time" : isWide ? "real time" : ""}
         hue="gray"
         size={13}
       />

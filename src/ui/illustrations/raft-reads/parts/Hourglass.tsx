@@ -45,7 +45,7 @@ export function Hourglass({
   const clock =
     speed !== 100 && (isForChild && speed < 100 ? "(slow timer)" : `clock at ${speed}%`);
   const legend = isLeader ? LEASE : PROMISE;
-  const brief = clock && !isForChild ? `${seconds}\n${speed}%` : seconds;
+  const brief = clock ? `${seconds}\n${speed}%` : seconds;
   const [upper, lower] = [Math.sqrt(share), Math.sqrt(1 - share)];
   const sand = { fill: color(isLeader ? "orange" : "blue") };
   return (
@@ -77,7 +77,7 @@ export function Hourglass({
           size={13}
         />
       ) : (
-        <Chip x={-3} y={2} anchor="start" text={brief} hue={hue} size={13} />
+        !isForChild && <Chip x={-3} y={2} anchor="start" text={brief} hue={hue} size={13} />
       )}
     </>
   );
