@@ -5,7 +5,7 @@ export const lab: LabGuide = {
   about: {
     five: "Friends join and leave a soccer team while it keeps playing. Coach Ben asks for each change, and the captain writes the new names in the notebook.",
     student:
-      "Sam, the administrator, adds and removes servers at random while Alice reads and writes. If he leaves only two voters, one crash stops them. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log. Each “copy” message is an AppendEntries.",
+      "Sam, the administrator, adds and removes servers at random while Alice books shows. The list of voters, called the [configuration](term:configuration), is an entry in the Raft log.",
   },
   picture: "council",
   mainSetting: { parameter: "method" },

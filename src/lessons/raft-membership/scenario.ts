@@ -191,7 +191,7 @@ function teamSizes(): Record<string, string> {
   );
 }
 
-/** Linearizability, under a title that the story's reader can follow. */
+/** Linearizability, with a title in plain words. */
 const freshReads = {
   ...assuming(linearizable({ invariant: () => "raft", present: valuesPresent }), disksSurvive),
   title: "Reads see the latest booking: linearizability",
@@ -237,7 +237,6 @@ const own = lesson({
   names: { ...raftNames, a1: "Sam" },
   childNames: {
     ...raftChildNames,
-    book: "pick",
     ...teamSizes(),
     a1: "Ben",
     "emblem guitar": "soccer-ball",
@@ -250,6 +249,7 @@ const own = lesson({
     majority: "enough",
     "old list": "old team",
     "new list": "new team",
+    stores: "wrote",
     "Swap servers": "Swap players",
     "Change method": "Team changes",
     "Off to": "Off to the",
