@@ -32,7 +32,7 @@ export const lab: LabGuide = {
     {
       settings: { "no-gaps": "off" },
       text: {
-        five: "A friend who missed a block takes the next one anyway. That leaves a hole in the tower!",
+        five: "A friend who missed a block takes the next one anyway. That can leave a hole in the tower!",
         student:
           "Followers store any later proposal, even if they missed the one before it. That leaves a gap, unless the leader’s ping arrives first and starts a repair.",
         expert:
@@ -62,7 +62,7 @@ export const lab: LabGuide = {
     {
       cut: ["server", "server"],
       text: {
-        five: "A block gets glued when more than half of the friends have it. A friend who missed a block won’t take the next one until the hole is filled.",
+        five: "A block gets glued when more than half of the friends have it, so the kids need a captain who can reach that many. A friend who missed a block has to catch up first.",
         student:
           "To buy a seat, a client has to reach a leader that has a [majority](term:majority). A follower that missed a proposal doesn’t store later ones until it catches up, so its history has no gaps.",
         expert:
@@ -136,7 +136,7 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Turn “Traffic” all the way up, and cut the captain’s line to a friend.",
+        five: "Turn “Traffic” all the way up, and snip the tube between the captain and a friend.",
         student:
           "Turn the traffic all the way up, and cut a link between the leader and a follower.",
       },

@@ -83,19 +83,19 @@ export const invariantInfo = {
   primaryOrder: {
     id: "primary-order",
     title: "Primary order",
-    eli5: "A server applies a leader’s changes in order, without skipping any, and never after a later leader’s changes.",
+    eli5: "Blocks get glued in order, with no holes.",
     source: ZAB,
   },
   totalOrder: {
     id: "total-order",
     title: "Total order",
-    eli5: "All servers deliver the same changes in the same order.",
+    eli5: "Every tower has the same blocks in the same order.",
     source: ZAB,
   },
   primaryIntegrity: {
     id: "primary-integrity",
     title: "Leaders know every sale: primary integrity",
-    eli5: "A new leader builds on every earlier change that any server ever delivers.",
+    eli5: "A new captain keeps every glued block.",
     source: ZAB,
   },
 };

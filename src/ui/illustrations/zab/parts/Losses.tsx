@@ -27,17 +27,18 @@ export function Losses({ loss, width, height }: LossesProps) {
   const levelOf = (fraction: number) => floor - ((floor - TOP) * fraction) / FULL;
   const level = levelOf(loss);
   const pit = { x: -width / 2, width, rx: 4 };
-  const percent = `${Math.round(100 * loss)}%`;
-  // The child's words for “lost” don't fit between the booths on a phone.
-  const isBrief = useEnvironment().isForChild && width <= 40;
+  const { isForChild } = useEnvironment();
   return (
     <>
-      <Text
-        y={20}
-        text={isBrief ? percent : `${percent}\nlost`}
-        hue="bad"
-        size={width > 40 ? 15 : 13}
-      />
+      {/* The child's label doesn't fit between the booths on a phone. */}
+      {(!isForChild || width > 40) && (
+        <Text
+          y={20}
+          text={isForChild ? "noise" : `${Math.round(100 * loss)}%\nlost`}
+          hue="bad"
+          size={width > 40 ? 15 : 13}
+        />
+      )}
       <rect
         {...pit}
         y={TOP - 4}
