@@ -62,9 +62,9 @@ export const lab: LabGuide = {
       settings: { quorum: "majority" },
       noMajority: "server",
       text: {
-        five: "Too many helpers are asleep to settle a new line. The old lines are safe until they wake up.",
+        five: "Too many helpers are asleep to settle a new line. The old lines are still safe. Wake someone up!",
         student:
-          "Without a [majority](term:majority) of the servers, no new command can be chosen. Confirmed bookings are safe on disk until the servers restart.",
+          "Without a [majority](term:majority) of the servers, no new command can be chosen. Confirmed bookings are safe on disk. Restart a server.",
         expert:
           "No phase 2 quorum is left, so the log can’t grow. Promises and accepted entries are durable, so a later phase 1 recovers every chosen command.",
       },
@@ -72,7 +72,7 @@ export const lab: LabGuide = {
     {
       cut: ["server", "server"],
       text: {
-        five: "A line is settled once enough helpers have it. If a line gets lost, the lines after it wait until the head helper calls it out again.",
+        five: "A head helper has to reach enough helpers to settle a line, and the kids have to reach the head helper. A helper who hears nothing tries to take over.",
         student:
           "The leader needs a phase 2 quorum to choose each command, and it steps down without one. A server that stops hearing from the leader tries to take over, and a client has to reach whoever leads.",
         expert:

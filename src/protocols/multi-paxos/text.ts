@@ -25,6 +25,13 @@ type OfCommand = OfSlot & { readonly command: string };
 /** `id` distinguishes commands that have the same label. */
 export type Acceptance = OfCommand & OfBallot & { readonly id: string };
 
+/** Returns what the child's list shows for a command: the name in a write, or “peek” for a read. */
+const onList = (command: string): string =>
+  command
+    .replace(/^write \S+ /, "")
+    .replace(/^read .*/, "peek")
+    .replace("no-op", "skip");
+
 export const logEvents = {
   ...crashExperimentLogEvents,
   preparing: (node, { ballot, first }: OfBallot & { first: number }) => ({
@@ -50,17 +57,17 @@ export const logEvents = {
     weight: "turn",
   }),
   adopted: (node, { slot, command, ballot }: OfCommand & OfBallot) => ({
-    eli5: `${node} keeps “${command}” in line ${slot}.`,
+    eli5: `${node} keeps “${onList(command)}” in line ${slot}.`,
     expert: `${node} proposes “${command}” for slot ${slot} again, because its ballot, ${ballot}, is the highest one reported for that slot.`,
     source: LAMPORT,
   }),
   "gap-filled": (node, { slot }: OfSlot) => ({
-    eli5: `${node} puts “do nothing” in the empty line ${slot}.`,
+    eli5: `${node} writes “skip” on blank line ${slot}.`,
     expert: `No server reported a value for slot ${slot}, so ${node} proposes a no-op.`,
     source: LAMPORT,
   }),
   accepted: (node, { slot, command, ballot }: Acceptance) => ({
-    eli5: `${node} pencils “${command}” into line ${slot}.`,
+    eli5: `${node} pencils “${onList(command)}” into line ${slot}.`,
     expert: `${node} accepts “${command}” for slot ${slot} with ballot ${ballot}.`,
     weight: "detail",
   }),
@@ -70,7 +77,7 @@ export const logEvents = {
     source: "Lamport 2001, §2.2",
   }),
   chosen: (node, { slot, command }: OfCommand & { tries: number }) => ({
-    eli5: `${node} knows that enough helpers have “${command}” in line ${slot}.`,
+    eli5: `${node} knows that enough helpers have “${onList(command)}” in line ${slot}.`,
     expert: `${node} learns that “${command}” is chosen for slot ${slot}.`,
     source: LAMPORT,
   }),

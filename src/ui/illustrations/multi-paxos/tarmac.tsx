@@ -6,6 +6,7 @@ import {
   Explained,
   SCENERY,
   Scenery,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -26,6 +27,7 @@ const LAYOUTS = {
 };
 
 function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>) {
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const size = isWide ? "wide" : "narrow";
   const { terminal, margin, top, road, board, truck, ramp } = LAYOUTS[size];
@@ -102,9 +104,11 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>)
             as="Overwritten: what this server had in slot 1 before"
             forChild="Crossed out: this name was erased"
           >
-            <At scale={isWide ? 3 : 2.2} rotate={-20}>
-              <CarryOn hue={commandHue(replaced)} />
-            </At>
+            {!isForChild && (
+              <At scale={isWide ? 3 : 2.2} rotate={-20}>
+                <CarryOn hue={commandHue(replaced)} />
+              </At>
+            )}
             <Chip text={replaced} look="gone" size={isWide ? 16 : 13} />
           </Explained>
         )}

@@ -1,4 +1,4 @@
-/** This file puts a server's latest message in a speech bubble. */
+/** Draws a server's latest message in a speech bubble. */
 import { Bubble, useEnvironment, type Traveler } from "../../kit/index.ts";
 
 /** Breaks a message's label into short lines. */
