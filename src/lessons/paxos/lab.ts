@@ -156,10 +156,20 @@ export const lab: LabGuide = {
       },
     },
     {
+      down: "learner",
+      text: {
+        five: "Grandma and Grandpa only listen, so a fruit can win while they nap. They can hear about it after they wake up.",
+        student:
+          "The kitchen and the store only listen, so no ballot depends on them. One that missed the result can learn it from a later ballot.",
+        expert:
+          "Learners belong to no quorum. Proposers keep running ballots after a value is chosen, which tells a restarted learner what it missed.",
+      },
+    },
+    {
       text: {
         five: "First you ask the cooks what’s on their slates. If they’ve written down a fruit, you ask for that one, even if it isn’t your favorite.",
         student:
-          "A proposer first collects [promises](term:promise) from a majority. If they report accepted values, it proposes the one with the highest ballot number. Learners only listen, so no ballot depends on them.",
+          "A proposer first collects [promises](term:promise) from a majority. If they report accepted values, it proposes the one with the highest ballot number.",
         expert:
           "An uncontested round takes two round trips and two sequential disk writes at each acceptor. Once a value is chosen, every higher ballot proposes that value (P2c).",
       },
@@ -167,7 +177,7 @@ export const lab: LabGuide = {
   ],
   suggestions: [
     {
-      done: "crash",
+      done: "crash a1",
       text: {
         five: "Click Owl to start a nap. Do the kids still get enough answers?",
         student:

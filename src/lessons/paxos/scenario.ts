@@ -42,6 +42,8 @@ export const scenario = lesson({
     "What each acceptor did in each ballot": "What each cook said to each number",
     crashed: "asleep",
     partition: "wall",
+    "cut link": "cut path",
+    "cut links": "cut paths",
     "Tonight’s 10,000 jars": "The jam",
     "The jam factory": "One pot of jam",
     promised: "at least",

@@ -1,5 +1,12 @@
 /** The text that this protocol shows to learners. */
-import { formatSeconds, type LogEvents, type Micros, type Narration, type NodeId } from "#sdk";
+import {
+  formatSeconds,
+  listOf,
+  type LogEvents,
+  type Micros,
+  type Narration,
+  type NodeId,
+} from "#sdk";
 import type { AcceptorDisk } from "./acceptor-state.ts";
 import type { Ballot, Proposal } from "./messages.ts";
 
@@ -54,7 +61,7 @@ type Texts = Pick<Narration, "eli5" | "expert">;
 /** Explains why a proposer picked this value. */
 function proposing(n: NodeId, data: Proposed): Texts {
   const { number, value, own, bound } = data;
-  const promised = data.promised.join(", ");
+  const promised = listOf(data.promised);
   if (bound === null)
     return {
       eli5: `The cooks’ slates are empty, so ${n} can ask for ${value}.`,
@@ -128,11 +135,11 @@ export const logEvents = {
     ...(value === own
       ? {
           eli5: `Most of the cooks wrote ${value}, so ${n} gets ${value} jam!`,
-          expert: `${by.join(", ")} accepted ballot ${number}, so ${n} knows that ${value} is chosen.`,
+          expert: `${listOf(by)} accepted ballot ${number}, so ${n} knows that ${value} is chosen.`,
         }
       : {
           eli5: `Most of the cooks wrote ${value}. It’s ${value} jam, even though ${n} wanted ${own}.`,
-          expert: `${by.join(", ")} accepted ballot ${number}, so ${n} knows that ${value} is chosen instead of ${own}.`,
+          expert: `${listOf(by)} accepted ballot ${number}, so ${n} knows that ${value} is chosen instead of ${own}.`,
         }),
     source: "Lamport 2001 §2.2 and §2.3",
     weight: "turn",
@@ -186,7 +193,7 @@ export const logEvents = {
   // ── A learner ───────────────────────────────────────────────────────────────────────────────────────────────
   learned: (n, { number, value, by }: ByMajority) => ({
     eli5: `${n} hears that most of the cooks wrote ${value}. It’s ${value} jam!`,
-    expert: `${n} learns that ${value} is chosen, because ${by.join(", ")} accepted ballot ${number}.`,
+    expert: `${n} learns that ${value} is chosen, because ${listOf(by)} accepted ballot ${number}.`,
     source: "Lamport 2001 §2.3",
     weight: "turn",
   }),
@@ -196,7 +203,7 @@ export const logEvents = {
   ) => ({
     label: "two values chosen",
     eli5: `${n} heard that it’s ${learned.value} jam, but now the cooks say ${value}!`,
-    expert: `${n} learned ${learned.value} from ballot ${learned.number}, but ${by.join(", ")} accepted ${value} with ballot ${number}.`,
+    expert: `${n} learned ${learned.value} from ballot ${learned.number}, but ${listOf(by)} accepted ${value} with ballot ${number}.`,
     source: "Lamport 2001 §2.1",
     weight: "turn",
   }),
@@ -241,7 +248,7 @@ export const verdicts = {
     second: { by: readonly string[]; value: string; number: number },
   ) => ({
     eli5: `First ${first.value} won, and now ${second.value} has won, too. There are two fruits in the pot!`,
-    expert: `Two values are chosen: ${first.value} with ballot ${first.number} (by ${first.by.join(", ")}) and ${second.value} with ballot ${second.number} (by ${second.by.join(", ")}).`,
+    expert: `Two values are chosen: ${first.value} with ballot ${first.number} (by ${listOf(first.by)}) and ${second.value} with ballot ${second.number} (by ${listOf(second.by)}).`,
   }),
   neverProposed: (chosen: { value: string; number: number }) => ({
     eli5: `The cooks picked ${chosen.value}, but no one asked for it.`,
