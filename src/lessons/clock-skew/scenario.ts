@@ -123,15 +123,6 @@ function blockedBy(world: World, id: NodeId): string | null {
   return faults.find((fault) => fault !== null) ?? null;
 }
 
-/** The child’s story has places instead of prices. A key with a space also matches inside a longer text. */
-const CHILD_PLACES = Object.fromEntries(
-  Object.entries(PLACES).flatMap(([price, place]) => [
-    [price, place],
-    [` ${price}`, ` ${place}`],
-    ...["at", "lost", "·"].map((word) => [`${price} ${word}`, `${place} ${word}`]),
-  ]),
-);
-
 export const scenario = lesson({
   id: "clock-skew",
   emblems: { replica: "convenience-store" },
@@ -144,7 +135,7 @@ export const scenario = lesson({
     ...replicaNames("Owl Fox Bear Duck Frog Cat Deer Goat Mole"),
     "hybrid clock": "count up from notes",
     "client timestamps": "kids pass on the time",
-    ...CHILD_PLACES,
+    ...PLACES,
     // The story’s times have no unit.
     " s": "",
     " s fast": " ahead",

@@ -38,7 +38,7 @@ export function createReword(words: ReadonlyMap<string, string>): Rename {
     .filter((key) => key.includes(" "))
     .toSorted((a, b) => b.length - a.length)
     .map((key) => String.raw`${key.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`)}(?![\w-])|`);
-  const tokens = new RegExp(String.raw`${phrases.join("")}[\w-]+`, "g");
+  const tokens = new RegExp(String.raw`${phrases.join("")}\$?[\w-]+`, "g");
   return (text) =>
     words.get(text) ??
     LABELS.get(text) ??
