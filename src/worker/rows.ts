@@ -239,12 +239,7 @@ export class Rows {
       case "call": {
         const operationText = this.requestOf(event);
         return {
-          ...plain(
-            `requests ${operationText}`,
-            operationText === "request"
-              ? `${node} asked.`
-              : `${node} asked for “${operationText}.”`,
-          ),
+          ...plain(`requests ${operationText}`, askedFor(node, operationText, ".")),
           expert: `${node} sent ${describeRequest(operationText)}`,
           operation: event.data.operation.f,
         };
@@ -373,9 +368,9 @@ export class Rows {
     const onNodes =
       ids.every((id) => this.kinds.has(id)) && `${ids.length > 1 ? "for" : "to"} ${operationText}`;
     const asked = (comma = "") =>
-      operationText === "request"
-        ? `${event.node} asked${comma}`
-        : `${event.node} asked ${onNodes ? onNodes + comma : `for “${operationText}${comma}”`}`;
+      onNodes
+        ? `${event.node} asked ${onNodes}${comma}`
+        : askedFor(event.node!, operationText, comma);
     // If the operation is itself named “request,” omit the name to avoid “c1’s request ‘request.’”
     const request = `${event.node}’s request${operationText === "request" ? "" : ` ${onNodes || `“${operationText}”`}`}`;
     const after = formatSpan(event.time - began);
@@ -490,6 +485,15 @@ function leadOf(title: string, verdict: CheckResult["verdict"], guaranteed: bool
   if (verdict === "unknown" && guaranteed) return `Inconclusive: ${title}.`;
   if (verdict === "not-checked") return `No longer checked: ${title}.`;
   return guaranteed ? `Guarantee violated: ${title}.` : `Violated, but not guaranteed: ${title}.`;
+}
+
+/** Says what a client asked for, in a child's words. It leaves out a one-letter key, which would look like algebra. */
+function askedFor(client: string, request: string, punctuation: string): string {
+  if (/^(?:request|read [a-z])$/.test(request)) return `${client} asked${punctuation}`;
+  const [, value] = /^write [a-z] (.+)/.exec(request) ?? [];
+  return value === undefined
+    ? `${client} asked for “${request}${punctuation}”`
+    : `${client} asked to save ${value}${punctuation}`;
 }
 
 /** Returns the start of a child's sentence about a verdict. It leaves out the title, which is a technical term. */

@@ -12,6 +12,7 @@ import { scenario as shop } from "../lessons/microservices/scenario.ts";
 import { scenario as saga } from "../lessons/saga/scenario.ts";
 import type { FaultExplanation } from "../sdk/teaching/lab-guide.ts";
 import { findExplanation } from "./messages/find-explanation.ts";
+import { describeSituation } from "./messages/situation.ts";
 import { needsHealing, nextSuggestion } from "./messages/suggestions.ts";
 import { LabSession } from "./testing/lab-session.ts";
 
@@ -94,7 +95,10 @@ test("reads alone don’t count as “still working” while a fault blocks ever
   await lab.play(3 * SECOND);
   await lab.act("cut n1-n2; client c2 read gate");
   await lab.play(SECOND);
-  expect(lab.situation()).toMatchObject({ outcome: "neutral", headline: "Reads still work" });
+  // The lesson's own alarm would replace the headline.
+  expect(
+    describeSituation(lab.run, lab.manifest, { ...lab.guide, alarms: [] }, "student"),
+  ).toMatchObject({ outcome: "neutral", headline: "Reads still work" });
   expect(lab.situation().facts).toContain("No write sent in that time has succeeded yet.");
 });
 
@@ -279,7 +283,7 @@ test("a child reads a rule’s name and a failed request in the story’s words"
   expect(text.match(/“.*?”/g)).toEqual(["“canceling”"]);
 });
 
-const JARGON = /fault|request|served|failed|succeed|guarantee|violated|linearizab| = /i;
+const JARGON = /fault|request|served|failed|succeed|guarantee|violated|linearizab| = |\b[xy]\b/i;
 
 test.each([
   "heal",

@@ -38,7 +38,9 @@ export function createInterventions(
     // The script was generated, so a line number would mean nothing to the user.
     if (rejection) return { why: withoutLine(rejection), line: 0 };
     page.setState({ replacedRuns: [...replacedRuns, { change: name, script: current.text }] });
-    toast(`Started a new run (${name}). Undo takes you back.`);
+    const started =
+      page.getState().level === "five" ? "Started over" : `Started a new run (${name})`;
+    toast(`${started}. Undo takes you back.`);
     return null;
   };
 
