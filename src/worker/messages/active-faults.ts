@@ -17,9 +17,10 @@ export interface ActiveFault {
 const MAX_NAMES = 5;
 
 /** Joins names with the serial comma: `n1, n2, and n3`. */
-export function listNames(names: readonly string[]): string {
+export function listNames(names: readonly string[], word?: "and" | "or"): string {
   return listOf(
     names.length > MAX_NAMES ? [...names.slice(0, 3), `${names.length - 3} others`] : names,
+    word,
   );
 }
 
@@ -59,7 +60,7 @@ export function activeFaults(
 
 function partition({ network }: RunSnapshot, eli5: boolean): ActiveFault[] {
   if (!network.partition) return [];
-  const sides = network.partition.map(listNames);
+  const sides = network.partition.map((ids, i) => listNames(ids, i === 0 ? "and" : "or"));
   const summary = eli5 ? "The network is split" : "The network is partitioned";
   const detail =
     sides.length === 2
