@@ -189,6 +189,7 @@ export const scenario = lesson({
     n8: "Pig",
     n9: "Hen",
     Fencing: "Checking",
+    fencing: "checking",
     "acting primaries": "crowns",
     primary: "keeper",
     standby: "helper",
