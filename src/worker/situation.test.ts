@@ -74,7 +74,7 @@ test("only the side without a majority is reported as unserved", async () => {
   await lab.play(6 * SECOND);
   const { headline, facts } = lab.situation();
   expect(headline).toBe("c1 isn’t being served");
-  expect(facts[0]).toBe("n1, n2, and c1 can’t reach n3, n4, n5, and c2.");
+  expect(facts[0]).toBe("n1, n2, and c1 can’t reach n3, n4, n5, or c2.");
 });
 
 test("“still working” waits for a request that began after the fault", async () => {
