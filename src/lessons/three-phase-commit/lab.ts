@@ -61,6 +61,15 @@ export const lab: LabGuide = {
     },
     {
       down: "coordinator",
+      noMajority: "participant",
+      text: {
+        five: "Even one shop can finish without Penny, as long as it stayed awake. If they all dozed off, they wait for each other to wake up.",
+        student:
+          "Even one participant can finish an open transaction, as long as it never crashed. If they all crash, they wait until every participant is back or some node knows the decision.",
+      },
+    },
+    {
+      down: "coordinator",
       text: {
         five: "The shops finish without Penny. If one heard “Get ready,” the party is on, and if none did, it’s off. A new party has to wait for Penny.",
         student:
@@ -112,7 +121,7 @@ export const lab: LabGuide = {
     {
       done: "restart then partition",
       text: {
-        five: "Use “Heal all.” Draw a line between the shops during Penny’s second call. Do they all do the same thing?",
+        five: "Use “Heal all.” During Penny’s second call, draw a wall around the bakery and the band. Do all the shops do the same thing?",
         student:
           "Use “Heal all,” then separate the bakery and the band from the rest just after the votes arrive. Do both sides agree?",
       },

@@ -169,6 +169,7 @@ export const scenario = lesson({
     "0 committable": "no one is ready",
     "1 committable": "one is ready",
     "a majority": "two shops",
+    "participants waiting": "shops waiting",
     Protocol: "Plan",
     "2PC": "2 calls",
     "3PC": "3 calls",

@@ -5,13 +5,13 @@ export const lab: LabGuide = {
   about: {
     five: "Mia’s party needs a room, a cake, and a band from three different shops. Penny the planner asks each shop to promise, and then tells them all whether the party is on.",
     student:
-      "A booking has to commit in three databases or in none. The [coordinator](term:coordinator) asks each [participant](term:participant) to vote and then tells them all the decision.",
+      "A booking has to commit in every database or in none. The [coordinator](term:coordinator) asks each [participant](term:participant) to vote and then tells them all the decision.",
   },
   picture: "lab-street",
   mainSetting: { rule: "wait-when-prepared" },
   traffic: workloadTraffic,
   requests: { "*": ["book mon", "read mon", "cancel mon"] },
-  validRejections: ["sold out"],
+  validRejections: ["nothing booked", "sold out"],
   window: 5 * SECOND,
   stuckAfter: 1 * SECOND,
   metrics: [
@@ -19,6 +19,15 @@ export const lab: LabGuide = {
     { type: "count", events: ["decided-abort"], label: "aborts" },
   ],
   explanations: [
+    {
+      settings: { "wait-when-prepared": "off" },
+      down: "coordinator",
+      text: {
+        five: "No party can be booked while Penny sleeps. A shop that gets tired of waiting for her cancels, even if she told another shop, “It’s on!”",
+        student:
+          "No transaction can start without the coordinator. A prepared participant that times out makes a [heuristic decision](term:heuristic-decision) to abort, even if the others committed.",
+      },
+    },
     {
       settings: { "wait-when-prepared": "off" },
       text: {
@@ -43,7 +52,7 @@ export const lab: LabGuide = {
       settings: { unanimity: "on" },
       down: "participant",
       text: {
-        five: "The party needs a promise from all three shops. If one doesn’t pick up, Penny calls it off.",
+        five: "The party needs a promise from every shop. If one doesn’t pick up, Penny calls it off.",
         student:
           "A commit needs a yes from every participant. If a vote doesn’t arrive in time, the coordinator aborts, so one crashed participant stops all bookings.",
         expert:
@@ -99,7 +108,7 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the line between Penny and one shop. Can you still book a party?",
+        five: "Cut the line between Penny and one shop. Can you still book a party?",
         student:
           "Cut the link between the coordinator and one participant. Can any booking commit?",
       },

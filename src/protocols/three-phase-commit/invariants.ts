@@ -17,7 +17,7 @@ import {
   type LinkLimits,
   type World,
 } from "#sdk";
-import { decidesInTheEnd, decisionRules, sameDecision } from "../two-phase-commit/invariants.ts";
+import { eventuallyDecides, decisionRules, sameDecision } from "../two-phase-commit/invariants.ts";
 import { participantsOf, timingFault } from "../two-phase-commit/selectors.ts";
 import { assumptionViolations, onlyCrashes, SYNCHRONY } from "./text.ts";
 import { PROTOCOLS } from "./termination.ts";
@@ -56,7 +56,7 @@ export const invariants: readonly Monitor[] = [
   assuming(underCrashes, disksSurvive, clocksAgree, silenceMeansCrash),
   ...others,
   // After a total failure, 3PC needs every answer within one timeout. The other two protocols decide at any latency.
-  decidesInTheEnd((world) =>
+  eventuallyDecides((world) =>
     world.settings.parameters["protocol"] === PROTOCOLS.three
       ? timingFault(world)
       : anyFault(world),

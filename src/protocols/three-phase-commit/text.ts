@@ -1,6 +1,7 @@
 /** The text that this protocol shows to learners. */
 import {
   workloadParameter,
+  listOf,
   type Intervention,
   type LogEvents,
   type NodeId,
@@ -41,7 +42,7 @@ export const logEvents = {
     expert:
       silent.length === 0
         ? `${n} commits T${tx} because every participant acknowledged the pre-commit.`
-        : `${n} commits T${tx} without an acknowledgment from ${silent.join(", ")}.`,
+        : `${n} commits T${tx} without an acknowledgment from ${listOf(silent, "or")}.`,
     source: BHG,
     weight: "turn",
   }),
@@ -80,7 +81,7 @@ export const logEvents = {
         },
   terminated: (n, { tx, decision, among }: Decided & { readonly among: readonly NodeId[] }) => ({
     eli5: `${n} fills in for the planner and says, “It’s ${onOrOff(decision)}.”`,
-    expert: `${n} ${decision}s T${tx} as backup coordinator, based on the states of ${among.join(", ")}.`,
+    expert: `${n} ${decision}s T${tx} as backup coordinator, based on the states of ${listOf(among)}.`,
     source: TERMINATION,
     weight: "turn",
   }),

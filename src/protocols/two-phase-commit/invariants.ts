@@ -17,6 +17,7 @@ import {
   maxLatency,
   MILLISECOND,
   notChecked,
+  listOf,
   type EventId,
   type LogEvents,
   type Micros,
@@ -105,7 +106,10 @@ export const sameDecision = defineInvariant<Decisions>({
   },
 });
 
-/** A process cannot reverse its decision after it has reached one. Each process has its own memory here, so others can't crowd it out. */
+/**
+ * A process cannot reverse its decision after it has reached one. The check keeps a separate history for each process,
+ * so a busy process can't evict another's decisions.
+ */
 const decisionStands = defineInvariant<ReadonlyMap<NodeId, ReadonlyMap<Tx, Reached>>>({
   ...invariantInfo.decisionStands,
   start: () => new Map(),
@@ -154,7 +158,7 @@ const commitNeedsAll = defineInvariant<Votes>({
       const missing = participantsOf(world).filter((participant) => !voters?.includes(participant));
       if (missing.length > 0)
         return violated({
-          ...verdicts.vetoIgnored(process, tx, missing.join(", ")),
+          ...verdicts.vetoIgnored(process, tx, listOf(missing)),
           nodes: [process, ...missing],
           events: [event],
         });
@@ -247,9 +251,9 @@ function undecidedSince(time: Micros, began: Progress["began"], { nodes }: World
  *
  * @param faultOf - Describes a failure that isn't repaired yet, or returns null.
  */
-export function decidesInTheEnd(faultOf: (world: World) => string | null): Monitor {
+export function eventuallyDecides(faultOf: (world: World) => string | null): Monitor {
   const monitor = defineMonitor<Progress>({
-    ...invariantInfo.decidesInTheEnd,
+    ...invariantInfo.eventuallyDecides,
     start: () => ({ since: 0, began: new Map(), result: HOLDS }),
     step(state, step, world) {
       if (state.result.verdict === "violated") return state;
@@ -292,4 +296,4 @@ export const decisionRules: readonly Monitor[] = [
 ].map((monitor: Monitor) => assuming(monitor, disksSurvive));
 
 /** All five conditions. Two-phase commit reaches a decision however long messages take. */
-export const atomicCommitment: readonly Monitor[] = [...decisionRules, decidesInTheEnd(anyFault)];
+export const atomicCommitment: readonly Monitor[] = [...decisionRules, eventuallyDecides(anyFault)];

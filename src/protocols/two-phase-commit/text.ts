@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. */
-import { formatSeconds, type LogEvents, type Micros, type NodeId } from "#sdk";
+import { formatSeconds, listOf, type LogEvents, type Micros, type NodeId } from "#sdk";
 import type { AbortReason } from "./coordinator-state.ts";
 import type { Decision, RejectionReason, Tx, Work } from "./messages.ts";
 
@@ -39,8 +39,7 @@ interface Blocked {
 
 type Begun = Work & { readonly tx: Tx; readonly client: NodeId };
 
-const list = (names: readonly string[]): string => names.join(", ");
-const transactions = (txs: readonly Tx[]): string => list(txs.map((tx) => `T${tx}`));
+const transactions = (txs: readonly Tx[]): string => listOf(txs.map((tx) => `T${tx}`));
 
 const DAY_NAMES: Readonly<Record<string, string>> = {
   mon: "Monday",
@@ -90,16 +89,16 @@ export const logEvents = {
       ? `${n} has enough promises, writes “It’s on” in the notebook, and tells every shop.`
       : `${n} tells every shop, “It’s on,” but doesn’t write it down.`,
     expert: written
-      ? `${n} has yes votes from ${list(yes)}. It logs the commit of T${tx}, which makes it final, and announces it.`
-      : `${n} has yes votes from ${list(yes)} and announces the commit of T${tx} without logging it.`,
+      ? `${n} has yes votes from ${listOf(yes)}. It logs the commit of T${tx}, which makes it final, and announces it.`
+      : `${n} has yes votes from ${listOf(yes)} and announces the commit of T${tx} without logging it.`,
     source: "BHG 1987 §7.4, step 3",
     weight: "turn",
   }),
   "decided-abort": (n, { why, silent, tx, by }: Decided) =>
     why === "no-vote-in-time"
       ? {
-          eli5: `${n} gets no answer from ${list(silent)} and calls the party off.`,
-          expert: `${n} times out waiting for ${list(silent)} to vote, so it aborts T${tx}.`,
+          eli5: `${n} gets no answer from ${listOf(silent, "or")}, so the party is off.`,
+          expert: `${n} times out waiting for ${listOf(silent)} to vote, so it aborts T${tx}.`,
           source: "BHG 1987 §7.4, timeout actions",
           weight: "turn",
         }
@@ -161,8 +160,8 @@ export const logEvents = {
     source: "BHG 1987 §7.4, step 4",
   }),
   blocked: (n, { asks, txs, days }: Blocked) => ({
-    eli5: `${n} made a promise and hasn’t heard back. It asks ${list(asks)}, “Is the party on?”`,
-    expert: `${n} is blocked on ${transactions(txs)}. It asks ${list(asks)} for the decision and keeps ${withDayNames(list(days))} locked.`,
+    eli5: `${n} made a promise and hasn’t heard back. It asks ${listOf(asks)}, “Is the party on?”`,
+    expert: `${n} is blocked on ${transactions(txs)}. It asks ${listOf(asks)} for the decision and keeps ${withDayNames(listOf(days))} locked.`,
     source: "BHG 1987 §7.4, termination protocol",
     weight: "turn",
   }),
@@ -229,7 +228,7 @@ export const invariantInfo = {
   },
   commitNeedsAll: {
     id: "ac3",
-    title: "No one left out: a commit needs every vote",
+    title: "A commit needs a yes from every participant",
     eli5: "The party is on only if every shop said yes.",
     source: "BHG 1987 §7.3, AC3",
   },
@@ -239,7 +238,7 @@ export const invariantInfo = {
     eli5: "If every shop says yes and nothing goes wrong, the party is on.",
     source: "BHG 1987 §7.3, AC4",
   },
-  decidesInTheEnd: {
+  eventuallyDecides: {
     id: "ac5",
     title: "Every node eventually decides",
     eli5: "Once everyone is awake and the phones work, no one has to wait long.",

@@ -62,6 +62,10 @@ export const childNames = {
   committed: "booked",
   aborted: "canceled",
   partition: "phones broken",
+  refused: "sorry",
+  misled: "half a party",
+  read: "check",
+  Refunded: "Money back",
 };
 
 export const participantsParameter: Parameter = {

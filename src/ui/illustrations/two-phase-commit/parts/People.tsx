@@ -156,14 +156,12 @@ export function Client({ facts, width, height, time, deciding }: PictureProps<St
   const isHers = !facts.isLab;
   const isRuined = isHers && deciding === null && facts.shops.some(({ isMissing }) => isMissing);
   const isComplete = isHers && facts.shops.every(({ state }) => state === "committed");
-  const node = useEnvironment().nodeOf(CLIENT);
+  const { isForChild, nodeOf } = useEnvironment();
+  const node = nodeOf(CLIENT);
   const isWaiting = node?.waitingSince !== undefined;
   const isRefused = isHers && !isWaiting && node?.outcomes?.latest.text === "Refused";
-  const reaction = isRuined
-    ? complaintOf(facts.shops)
-    : isRefused
-      ? "No party,\nbut no bill."
-      : null;
+  const shrug = isForChild ? "Aw, maybe\nnext time." : "No party,\nbut no bill.";
+  const reaction = isRuined ? complaintOf(facts.shops) : isRefused ? shrug : null;
   const isAbandoned = isHers && time - (node?.waitingSince?.[0] ?? time) > LONG_WAIT && !isComplete;
   const words = reaction ?? (isAbandoned ? "Hello? Is my\nparty on?" : null);
   const size = isFull && !isNarrow ? 14 : 13;

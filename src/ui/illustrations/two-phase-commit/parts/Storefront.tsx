@@ -157,12 +157,14 @@ interface WindowProps {
   readonly width: number;
   readonly height: number;
   readonly isLab: boolean;
+  /** Whether another shop shows a later transaction. */
+  readonly isBehind?: boolean;
   /** Leaves out the log, and the open padlock behind an outcome’s mark. */
   readonly isPlain?: boolean;
 }
 
 /** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
-function Display({ shop, index, width, height, isLab, isPlain }: WindowProps) {
+function Display({ shop, index, width, height, isLab, isBehind, isPlain }: WindowProps) {
   const { isForChild } = useEnvironment();
   const { tx, state, lock, locks, isDown, isMissing } = shop;
   const hue = isMissing ? "bad" : hueOfWord(state);
@@ -170,7 +172,9 @@ function Display({ shop, index, width, height, isLab, isPlain }: WindowProps) {
   const hasMark = isMissing || state === "committed";
   const meaning = MEANINGS[state];
   const [middle, left] = [(height - 18) / 2, -0.18 * width];
-  const label = state === "free" ? (isMissing ? "not booked" : null) : state;
+  // A child's word for “committed” is “booked,” but a transaction in the lab can be a cancellation.
+  const word = isLab && isForChild && state === "committed" ? "done" : state;
+  const label = state === "free" ? (isMissing ? "not booked" : null) : word;
   return (
     <>
       <rect
@@ -229,8 +233,14 @@ function Display({ shop, index, width, height, isLab, isPlain }: WindowProps) {
           size={isLarge ? 34 : 19}
         />
       )}
-      {isLab && tx > 0 && !isForChild && (
-        <Chip x={2 - width / 2} y={13} anchor="start" text={`T${tx}`} size={13} />
+      {isLab && tx > 0 && (!isForChild || (isBehind && !lock)) && (
+        <Chip
+          x={2 - width / 2}
+          y={13}
+          anchor="start"
+          text={isForChild ? (isLarge ? "old party" : "old") : `T${tx}`}
+          size={13}
+        />
       )}
       {isLab && locks > 1 && (
         <Chip x={width / 2} y={8} anchor="end" text={`+${locks - 1}`} hue="orange" size={13} />

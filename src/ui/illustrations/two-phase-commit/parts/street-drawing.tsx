@@ -162,6 +162,7 @@ function Picture(given: PictureProps<Street>) {
             height={shopHeight}
             time={time}
             isLab={facts.isLab}
+            isBehind={facts.shops.some(({ tx }) => tx > shop.tx)}
             isPlain={isPlain}
             hasCrashed={facts.crashed?.includes(shop.id) ?? false}
             isHidden={deciding !== null && deciding !== shop.id}
