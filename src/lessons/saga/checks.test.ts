@@ -39,7 +39,7 @@ test("isolation is violated when the compensated trip holds any of the seats, no
 test("any service of the trip can be sold out", () => {
   const run = play(scenario, "set steps 9; set failures 0; set sold-out museum", 15);
   expect(metricValueOf(run, "failed").value).toBe(100);
-  expect(() => play(scenario, "set sold-out tour", 0)).toThrow("one of flight, hotel, car");
+  expect(() => play(scenario, "set sold-out tour", 0)).toThrow("choose flight, hotel, or car");
 });
 
 const booked = (trip: string) => logEvent("flight", "booked", { trip });

@@ -93,6 +93,23 @@ export const lab: LabGuide = {
       },
     },
     {
+      down: "client",
+      text: {
+        five: "A sleeping kid can’t ask for a trip. The agent still finishes any trip that’s already started.",
+        student:
+          "The orchestrator runs the saga, so a trip that already started finishes even if its client crashes. The client just doesn’t hear the result.",
+      },
+    },
+    {
+      fault: "none",
+      metric: { id: "stranded", atLeast: 1 },
+      text: {
+        five: "The agents only cancel the trip that they’re working on. No one goes back for old bookings that were forgotten.",
+        student:
+          "An orchestrator compensates only the saga that it’s running. Nothing goes back to cancel the bookings that earlier sagas left behind.",
+      },
+    },
+    {
       text: {
         five: "Sometimes a company says, “Sorry, sold out.” Then the agent calls the others back and cancels, starting with the last one.",
         student:
@@ -128,7 +145,7 @@ export const lab: LabGuide = {
     {
       done: "rule compensate off",
       text: {
-        five: "Turn off “canceling,” so the agents stop calling back.",
+        five: "Turn off “Canceling,” so the agents stop calling back.",
         student: "Turn off “compensate,” so that failed trips aren’t undone.",
       },
     },

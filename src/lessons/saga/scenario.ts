@@ -12,6 +12,7 @@ import {
   disksSurvive,
   linkFault,
   numberOf,
+  listOf,
   type Choices,
   type ClientConfig,
   type LessonVariant,
@@ -158,6 +159,9 @@ export const scenario = lesson({
       ]),
     ),
     Compensate: "Canceling",
+    "Refunded.": "Oh well.",
+    "A repeat!": "You just asked!",
+    "left behind": "wasted",
     "bookings left behind": "wasted bookings",
   },
   links: (a, b) => (serves(a, b) || serves(b, a) ? { latency: uniformMs(80, 120) } : null),
@@ -169,7 +173,7 @@ export const scenario = lesson({
   faults: { ...DEFAULT_FAULTS, stall: true },
   validateSettings: ({ parameters: { steps, "sold-out": soldOut } }) =>
     SERVICES.indexOf(soldOut!) >= numberOf(steps)
-      ? `A trip of ${steps} steps has no ${soldOut}; choose one of ${SERVICES.slice(0, numberOf(steps)).join(", ")}`
+      ? `A trip of ${steps} steps has no ${soldOut}; choose ${listOf(SERVICES.slice(0, numberOf(steps)), "or")}`
       : null,
   monitors: [...invariants, assuming(progress, disksSurvive)],
   metrics: [

@@ -3,6 +3,7 @@ import {
   integerRange,
   listedValues,
   workloadParameter,
+  listOf,
   type LogEvents,
   type NodeId,
   type Parameter,
@@ -92,7 +93,7 @@ export const invariantInfo = {
   atMostOnce: {
     id: "at-most-once",
     title: "No step takes effect twice",
-    eli5: "You never get two hotel rooms for one trip.",
+    eli5: "You never get two rooms for one trip.",
     source: SAGAS,
   },
   isolation: {
@@ -105,12 +106,12 @@ export const invariantInfo = {
 
 export const verdicts = {
   leftBooked: (trip: string, services: readonly string[]) => ({
-    eli5: `The trip is off, but it’s still booked at ${services.join(", ")}.`,
-    expert: `Saga ${trip} ended with a booking at ${services.join(", ")} that will never be used or canceled.`,
+    eli5: `The trip is off, but it’s still booked at ${listOf(services)}.`,
+    expert: `Saga ${trip} ended with a booking at ${listOf(services)} that will never be used or canceled.`,
   }),
   incomplete: (trip: string, services: readonly string[]) => ({
-    eli5: `The agent says that the trip is ready, but nothing is booked at ${services.join(", ")}.`,
-    expert: `Saga ${trip} completed without a booking at ${services.join(", ")}.`,
+    eli5: `The agent says that the trip is ready, but nothing is booked at ${listOf(services, "or")}.`,
+    expert: `Saga ${trip} completed without a booking at ${listOf(services)}.`,
   }),
   twice: (trip: string, service: string) => ({
     eli5: `${service} booked the same trip twice.`,

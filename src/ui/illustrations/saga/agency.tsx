@@ -54,7 +54,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
   const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow, isContest } =
     layoutOf(props);
   const { id, client } = facts.agents[side]!;
-  const { isCutEitherWay, isPlanning, plan } = useEnvironment();
+  const { isCutEitherWay, isForChild, isPlanning, plan } = useEnvironment();
   const own = props.messages
     .map(painted)
     .filter(
@@ -138,7 +138,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
         <Snail
           from={slow.from}
           to={slow.to}
-          size={isNarrow ? 30 : 44}
+          isNarrow={isNarrow}
           hasLabel={!wires.some(({ stop }) => isBusy(messages, stop))}
         />
       )}
@@ -148,7 +148,8 @@ function Wires({ side, layer, ...props }: WiresProps) {
           lost.to === id && lost.progress > 0.9 && !isNarrow && !isCutEitherWay(id, stop);
         const opposite = lost.progress < 0.5 === (lost.from === id) ? 0.8 : 0.2;
         const [x, y] = along(from, to, isAtDesk ? 0.38 : opposite);
-        const text = `Lost${isNarrow ? "" : `: ${lost.label}`}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
+        const what = isForChild ? (lost.to === id ? " answer" : " call") : `: ${lost.label}`;
+        const text = `Lost${isNarrow ? "" : what}${losses.length > 1 ? ` ×${losses.length}` : ""}`;
         return <Chip key={stop} x={x} y={y} text={text} hue="bad" size={isNarrow ? 13 : 14} />;
       })}
     </>

@@ -85,8 +85,8 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
       )}
       {type === "Book" && !isLost && share > 0.5 && (
         <At
-          x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - 14}
-          y={from + (share * (to - from)) / 2 + (isNarrow ? 12 : 16)}
+          x={(xOf(sent) + xOf(ended ?? props.time)) / 2 - (isNarrow ? 22 : 24)}
+          y={from + (share * (to - from)) / 2 + (isNarrow ? 18 : 26)}
         >
           <g transform="scale(-1 1)">
             <Emblem name="snail" size={isNarrow ? 28 : 44} />
