@@ -10,7 +10,7 @@ const skippedCheck = {
 
 export const lab: LabGuide = {
   about: {
-    five: "Ann and Bob take care of a dog and keep notes on the fridge. If they both change the notes at the same time, things can get mixed up.",
+    five: "Ann and Bob take care of Waffles and keep a list on the fridge. If they both change it at the same time, things can get mixed up.",
     student:
       "Transactions run concurrently on a hospital’s database. Which anomalies can occur depends on the [isolation level](term:isolation-level), the checks at commit, and how the data is stored.",
   },
@@ -47,6 +47,14 @@ export const lab: LabGuide = {
           "There’s only one database, so no transaction can finish while it’s down. Committed data is safe on its disk.",
         expert:
           "A crash rolls back every open transaction. Commits are atomic and durable, so no partial transaction survives.",
+      },
+    },
+    {
+      down: "client",
+      text: {
+        five: "When a kid falls asleep, their pencil marks get erased. Anything in ink stays on the list.",
+        student:
+          "When a client crashes, its connection closes and the database rolls back its open transaction. Whatever it already committed stays.",
       },
     },
     {
@@ -102,7 +110,7 @@ export const lab: LabGuide = {
     {
       settings: { data: "rows", isolation: "snapshot-isolation" },
       text: {
-        five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave the dog alone.",
+        five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave Waffles alone.",
         student:
           "With [snapshot isolation](term:snapshot-isolation), each transaction reads from one snapshot. Two transactions can still read the same rows and write different ones, which is [write skew](term:write-skew).",
         expert:
@@ -146,7 +154,7 @@ export const lab: LabGuide = {
     {
       done: "client ann then client bob",
       text: {
-        five: "Click Ann and then Bob right away, so both give the dog a treat. Do both treats get counted?",
+        five: "Click Ann and then Bob right away, so both give Waffles a treat. Do both treats get counted?",
         student:
           "Click Ann and then Bob right away, so both admit a patient. Does one abort, or is an update lost?",
       },
@@ -162,7 +170,7 @@ export const lab: LabGuide = {
     {
       done: "client ann sign-off then client bob sign-off",
       text: {
-        five: "When both treats are counted, quickly click Ann and then Bob again to send them out. Who stays with the dog?",
+        five: "When both treats are counted, quickly click Ann and then Bob again to send them out. Who stays with Waffles?",
         student:
           "Once both patients are admitted, quickly click Ann and then Bob again to sign them off. Who’s on call?",
       },

@@ -153,6 +153,13 @@ export const scenario = lesson({
     "emblem hospital": "clipboard",
     dinners: "on the list",
     "on call": "at home",
+    // Only the lab shows a child the ICU's table.
+    "in the ICU": "visiting",
+    "check the ICU": "see who’s visiting",
+    "move Lee in": "invite Lee",
+    "move Lee out": "wave to Lee",
+    insert: "add",
+    delete: "remove",
     "No doctor on call!": "No one is home!",
     "not final": "pencil",
     saved: "inked",

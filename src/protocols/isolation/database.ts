@@ -1,6 +1,6 @@
 /**
- * The database node. It answers each statement immediately and never blocks, so a transaction finds out at commit time whether it
- * succeeded. Committed data is on disk, and a crash rolls back every running transaction.
+ * The database node. It answers each statement immediately and never blocks, so a transaction finds out at commit time
+ * whether it succeeded. Committed data is on disk, and a crash rolls back every running transaction.
  */
 import {
   protocol,

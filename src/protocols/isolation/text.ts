@@ -1,5 +1,5 @@
 /** The text that this protocol shows to learners. In the child's version, Ann and Bob share a list about their dog. */
-import type { LogEvents, NodeId, Parameter, Rule } from "#sdk";
+import { listOf, type LogEvents, type NodeId, type Parameter, type Rule } from "#sdk";
 import type { Values } from "./store.ts";
 import { ICU, RULES } from "./settings.ts";
 
@@ -81,7 +81,7 @@ export const logEvents = {
     source: BERENSON,
   }),
   stays: (doctor) => ({
-    eli5: `The dog would be alone, so ${doctor} stays home.`,
+    eli5: `Waffles would be alone, so ${doctor} stays home.`,
     expert: `${doctor} sees that no one else is on call and stays.`,
     source: CAHILL,
   }),
@@ -118,13 +118,13 @@ export const invariantInfo = {
   },
   "somebody-on-call": {
     title: "Someone on call",
-    eli5: "The dog is never alone.",
+    eli5: "Waffles is never alone.",
     source: CAHILL,
   },
 };
 
 export const nobodyOnCall = (by: string) => ({
-  eli5: `${by} left too. Now the dog is alone.`,
+  eli5: `${by} left too. Now Waffles is alone.`,
   expert: `After ${by}’s transaction commits, no one is on call.`,
 });
 
@@ -191,7 +191,7 @@ export function describeAnomaly(anomaly: string, who: readonly NodeId[]): Named 
   return {
     name,
     eli5: `${eli5}.`,
-    expert: `Anomaly involving ${who.join(" and ")} (${name}): ${expert}.`,
+    expert: `Anomaly involving ${listOf(who)} (${name}): ${expert}.`,
   };
 }
 
@@ -218,7 +218,7 @@ export const rules: readonly Rule[] = [
   {
     id: RULES.serializable,
     label: "serializable",
-    eli5: "If you counted on a line that someone else was changing, you start over. Without this rule, you can both leave the dog.",
+    eli5: "If you counted on a line that someone else was changing, you start over. Without this rule, you can both leave Waffles alone.",
     expert:
       "At the serializable level, a transaction aborts if it would complete two read-write antidependencies in a row. Without this rule, the level is just snapshot isolation.",
     source: CAHILL,
