@@ -158,11 +158,19 @@ export const lab: LabGuide = {
     {
       cut: ["handler", "queue"],
       text: {
-        five: "Mom and Dad don’t need that line, because the notes go from the book straight to the mailbox.",
+        five: "Mom and Dad don’t need that path, because the notes go from the book straight to the mailbox.",
         student:
           "With the outbox on, the store publishes the events, so handlers don’t use their links to the queue.",
         expert:
           "Only a dual write uses a handler’s link to the queue. The relay publishes from the store.",
+      },
+    },
+    {
+      down: "client",
+      text: {
+        five: "A sleeping kid can’t ask for coins. Everything that they already did stays in the book.",
+        student:
+          "The account lives in the store, so a client’s crash loses no events. A command that it already sent can still be appended.",
       },
     },
     {

@@ -1,4 +1,4 @@
-/** Event sourcing: two clients share a bank account. Commands go through a handler to the store, and reads go to a projection. */
+/** Two clients share a bank account. Commands go through a handler to the store, and reads go to a projection. */
 import {
   afterMs,
   defineClient,
@@ -89,7 +89,7 @@ function talksTo({ kind, config }: NodeSpec): readonly string[] {
   return kind === HANDLER ? [STORE, QUEUE] : kind === QUEUE ? [STORE, VIEW] : [];
 }
 
-/** Under steady traffic a command takes six messages of 100 ms, and the client thinks for 400 ms: one event per second. */
+/** Steady traffic makes one event per second: a command takes six 100 ms messages, and the client thinks for 400 ms. */
 function variant({ traffic = "mixed" }: Choices) {
   const steady = traffic === "steady";
   const config: Omit<CustomerConfig, "own"> = {
@@ -251,6 +251,12 @@ export const scenario = lesson({
     withdrawal: "note",
     stale: "old news",
     "saved as": "line",
+    "v4 not published": "Note 4 not mailed",
+    "up to": "last note:",
+    snapshot: "sticky note",
+    "The bank’s latest events": "The family’s coins",
+    "projection lag": "notes to read",
+    "stale or wrong reads": "old or wrong totals",
     "Down for": "Asleep for",
     "one event": "one note",
     ack: "Got it!",

@@ -91,7 +91,7 @@ function replyToClient(node: HandlerNode, reason?: string): void {
   node.send(client, answer(op, reason));
 }
 
-const TOO_LITTLE = "not-enough-money";
+const NOT_ENOUGH_MONEY = "not-enough-money";
 
 const rejectWith = (reason: string) =>
   action((node, { op }: ClientRequest) => node.reply(answer(op, reason)));
@@ -125,7 +125,7 @@ const refuse = action((node) => {
   const { refused, command, account } = node.context;
   node.assign({ refused: { ...refused, [command!.client]: command!.op } });
   node.log("refused", { balance: account.balance, amount: command!.amount });
-  replyToClient(node, TOO_LITTLE);
+  replyToClient(node, NOT_ENOUGH_MONEY);
 });
 
 /** Publishes the event as half of a dual write, if the outbox is off and the handler uses this write order. */
@@ -165,7 +165,7 @@ export const handler = machine({
       on: {
         ClientRequest: [
           { guard: "invalid amount", actions: rejectWith("no-amount") },
-          { guard: "already refused", actions: rejectWith(TOO_LITTLE) },
+          { guard: "already refused", actions: rejectWith(NOT_ENOUGH_MONEY) },
           { target: "loading", actions: acceptCommand },
         ],
       },

@@ -40,7 +40,9 @@ function Verdict({ took, size }: { readonly took: number; readonly size: number 
 
 function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
   const { points, crashed, restarted, took, speed } = facts;
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
+  const suffix = isForChild ? " seconds" : " s";
   const [columns, size, margin] = isWide ? [36, 16, 30] : [24, 13, 18];
   const [top, floor] = [0.1 * height + 8, 0.6 * height];
   const now = time / 1e6;
@@ -98,7 +100,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
           key={i}
           x={xOf(i * tick) - (isWide || i < 6 ? 0 : 6)}
           y={floor + 14}
-          text={span > 100 ? `${2 * i} min` : `${i * tick} s`}
+          text={span > 100 ? `${2 * i} min` : `${i * tick}${isForChild ? "" : " s"}`}
           size={isWide ? 15 : 13}
           weight={500}
         />
@@ -116,7 +118,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
           x={margin}
           y={top / 2}
           anchor="start"
-          text={`Down for ${Math.round((restarted ?? now) - crashed)} s`}
+          text={`Down for ${Math.round((restarted ?? now) - crashed)}${suffix}`}
           hue="bad"
           size={size}
         />
@@ -126,7 +128,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
           x={width - margin}
           y={top / 2}
           anchor="end"
-          text={took === null ? "Still behind" : `Caught up in ${Math.round(took)} s`}
+          text={took === null ? "Still behind" : `Caught up in ${Math.round(took)}${suffix}`}
           hue={took === null ? "warning" : "good"}
           look="solid"
           size={size}

@@ -51,20 +51,27 @@ function SplitWrite({ facts, pipeline, width }: Props) {
   if (!isDown || saved === published) return null;
   const { ledger, page, lower } = width > 500 ? WIDE : NARROW;
   const halves = [
-    { y: page, side: "below", verb: isForChild ? "written" : "saved", isDone: saved > published },
+    {
+      y: page,
+      side: "below",
+      noun: "Line",
+      verb: isForChild ? "written" : "saved",
+      isDone: saved > published,
+    },
     {
       y: lower,
       side: "above",
+      noun: "Note",
       verb: isForChild ? "mailed" : "published",
       isDone: published > saved,
     },
   ] as const;
-  return halves.map(({ verb, isDone, ...place }) => (
+  return halves.map(({ noun, verb, isDone, ...place }) => (
     <Bubble
       key={verb}
       {...place}
       x={(ledger + width) / 2 - 16}
-      text={`v${Math.max(saved, published)} ${isDone ? "" : "not "}${verb}`}
+      text={`${isForChild ? `${noun} ` : "v"}${Math.max(saved, published)} ${isDone ? "" : "not "}${verb}`}
       hue={isDone ? "good" : "bad"}
       size={width > 500 ? 19 : 13}
     />

@@ -169,7 +169,7 @@ export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]
 function describeCheck(check: Check, isWide: boolean, isLab: boolean, isForChild: boolean): string {
   const { expected, found, isAppended, isSkipped } = check;
   if (isSkipped) return isWide ? `not checked\nsaved as v${found + 1}` : "no check";
-  if (isForChild) return isAppended ? "first!" : "count again!";
+  if (isForChild) return isAppended ? (isLab ? "all clear" : "first!") : "count again!";
   if (!isWide) return `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
   const verdict = isAppended ? "saved" : "conflict";
   return isLab
@@ -215,21 +215,25 @@ export function Counter({
   const latest = nodeOf(client)?.outcomes?.latest;
   const isStranded = !isLab && !latest && nodeOf(handler)?.status === "crashed";
   const isFooled = !isLab && !isRace && latest?.note === "wrong";
+  // A child would read a smile and a coin as a happy ending.
+  const isShorted = isForChild && !isLab && latest?.note === "overdrawn";
   const words =
     complaint ??
+    (isShorted ? "It ran out!" : null) ??
     (isFooled ? `${latest.text}\nWe’re rich!` : null) ??
     (isStranded ? (isWide ? "Hello? Anyone?" : "Hello?") : null) ??
     (isRace && latest?.note !== undefined ? latest.text : null);
   const isPaid =
     !isUnseen &&
     !complaint &&
+    !isShorted &&
     !nodeOf(client)?.waitingSince &&
     latest?.text.startsWith("Withdrew") === true;
   const isRobber = isPaid && isOverdrawn && !isForChild;
   const mood =
     isSettled || isPaid || isFooled
       ? "happy"
-      : complaint || isStranded || latest?.note === "stale"
+      : complaint || isShorted || isStranded || latest?.note === "stale"
         ? "worried"
         : undefined;
   const bubble = isSquat
