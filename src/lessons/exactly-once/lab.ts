@@ -80,6 +80,14 @@ export const lab: LabGuide = {
       },
     },
     {
+      down: "client",
+      text: {
+        five: "A friend who falls asleep stops sending notes. Owl still moves the coins for a note that already reached her.",
+        student:
+          "A client that crashes stops retrying, so it never learns the outcome of its pending payment. Its last request ID is on disk, so it won’t reuse an ID after a restart.",
+      },
+    },
+    {
       cut: ["client", "bank"],
       text: {
         five: "Did the note get lost, or just Owl’s answer? The sender can’t tell, so they keep mailing the same number.",

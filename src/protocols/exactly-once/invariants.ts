@@ -71,7 +71,7 @@ interface Counted {
 }
 
 /**
- * Defines a guarantee about what becomes of each transfer.
+ * Defines a guarantee about the outcome of each transfer.
  *
  * @param wrong - Returns what is wrong with a transfer, or null.
  * @param missed - Describes what a step did that can't be checked because its transfer was discarded, or returns null.

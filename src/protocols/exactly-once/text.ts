@@ -45,7 +45,7 @@ export const bankLogEvents = {
     source: "Birrell & Nelson 1984 §3",
   }),
   woke: (_, { rows }: { readonly rows: number }) => ({
-    eli5: `Owl wakes up and checks her book. Her list has ${plural(rows, "{n} number", "{n} numbers")} on it.`,
+    eli5: `Owl wakes up and checks her list. It has ${plural(rows, "{n} number", "{n} numbers")} on it.`,
     expert: `The bank restarts and loads the balances and ${plural(rows, "{n} request ID", "{n} request IDs")} from disk.`,
     source: "Lampson & Sturgis 1979",
   }),
