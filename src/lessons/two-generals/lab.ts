@@ -88,28 +88,28 @@ export const lab: LabGuide = {
     {
       done: "cut",
       text: {
-        five: "Click the line to cut it. Who goes to the seesaw?",
+        five: "Click the scissors to start a storm. Who goes to the seesaw?",
         student: "Click the link to cut it. Who attacks once the plans stop arriving?",
       },
     },
     {
       done: "set confirmations 0",
       text: {
-        five: "Leave the line cut, and pick 0 so Alice doesn’t wait for an answer. Who goes now?",
+        five: "Keep the storm going, and pick 0 so Alice doesn’t wait for an answer. Who goes now?",
         student: "Leave the link cut, and use 0 acknowledgments. Who attacks now?",
       },
     },
     {
       done: "heal",
       text: {
-        five: "Click the line again to fix it. Do they both go the next morning?",
+        five: "Use “Heal all” to stop the storm. Do they both go the next morning?",
         student: "Click the link again to heal it. Do both generals attack the next morning?",
       },
     },
     {
       done: "set confirmations 2 then cut",
       text: {
-        five: "Pick 2. Pause while the last plane is flying, and cut the line. Who’s alone now?",
+        five: "Pick 2. Pause while the last plane is flying, and start a storm. Who’s alone now?",
         student:
           "Use 2 acknowledgments. Pause, drag the timeline until the last one is in flight, and cut the link. Who attacks alone now?",
       },

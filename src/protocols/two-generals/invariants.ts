@@ -39,7 +39,7 @@ function invariant({
 }
 
 const alone = ({ attackers: [one], nodes }: Outcome): string =>
-  `${one} is at the seesaw, but ${nodes.find((node) => node !== one)} stayed home.`;
+  `${one} went to the seesaw, but ${nodes.find((node) => node !== one)} stayed home.`;
 
 /** No protocol can guarantee this property if messages can be lost. */
 export const coordinatedAttack = invariant({

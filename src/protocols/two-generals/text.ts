@@ -32,7 +32,7 @@ export const messageName = (number: number) => (number === 0 ? "the plan" : `ack
 
 export const logEvents = {
   planned: (node, { night, last }: { readonly night: number; readonly last: number }) => ({
-    eli5: `${node} throws a paper airplane across the street: “Seesaw in the morning?”`,
+    eli5: `${node} throws a paper airplane across the park: “Seesaw in the morning?”`,
     expert: `${node} proposes an attack after night ${night} and asks for ${plural(last, "{n} acknowledgment", "{n} acknowledgments")}.`,
     source: GRAY,
   }),
@@ -42,7 +42,7 @@ export const logEvents = {
     weight: "detail",
   }),
   confirmed: (node, { number }: Numbered) => ({
-    eli5: `${node} throws one back: “Got it!”`,
+    eli5: `${node} throws one back: “OK!”`,
     expert: `${node} sends ${messageName(number)}.`,
     source: GRAY,
   }),
