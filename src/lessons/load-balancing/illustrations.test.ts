@@ -19,3 +19,19 @@ test.each([
 test("there is no picture if it would leave out servers", () => {
   expect(figureOf(play(scenario, "set servers 10", 1), "store")).toBeNull();
 });
+
+test("in steady traffic, only a payment that is charged twice gets a bill", () => {
+  const script = [
+    "set workload on",
+    "set algorithm round-robin",
+    "set load 40%",
+    "rule health-check on",
+    "rule redispatch on",
+    "at 3s pause s3",
+    "at 5.5s resume s3",
+  ].join("\n");
+  const billAt = (time: number) => figureOf(play(scenario, script, time), "bill");
+  expect(billAt(5.4)).not.toHaveProperty("facts.charges");
+  expect(billAt(9)).toHaveProperty("facts.charges", expect.arrayContaining(["s3"]));
+  expect(billAt(9)).toHaveProperty("facts.charges.length", 2);
+});

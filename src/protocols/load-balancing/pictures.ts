@@ -97,28 +97,41 @@ export const slow = figureMetric("slow", (world): Illustration<Store> | null => 
   return picture && { ...picture, name: "load-balancing/slow" };
 });
 
-/** The latest request, and the servers that finished it. */
+/** The request on the bill, and the most recent responses that servers sent. */
 interface Payment {
   readonly id: string;
-  readonly charges: readonly NodeId[];
+  readonly done: readonly (readonly [id: string, server: NodeId])[];
 }
 
-/** Shows the store with a bill, which has a charge for each server that finishes the latest request. */
+const chargesOf = ({ id, done }: Payment) => done.flatMap(([one, by]) => (one === id ? by : []));
+
+/**
+ * Shows the store with a bill, which has a charge for each server that finishes the latest request.
+ * A request that is charged twice stays on the bill. In steady traffic, no other request gets one.
+ */
 export const bill = defineChecks<typeof logEvents, BalancerMessage>().defineMetric<Payment>({
   id: "bill",
   current: true,
-  start: () => ({ id: "", charges: [] }),
+  start: () => ({ id: "", done: [] }),
   on: {
-    call: (_, { node, data }) => ({ id: `${node}.${data.op}`, charges: [] }),
+    call: (before, { node, data }) =>
+      chargesOf(before)[1] ? before : { ...before, id: `${node}.${data.op}` },
     send: {
       Response: (before, { id }, { node }, world) =>
-        before.id === id && isServer(world.node(node))
-          ? { id, charges: [...before.charges, node] }
+        isServer(world.node(node))
+          ? {
+              id: before.done.some(([one]) => one === id) ? id : before.id,
+              done: [...before.done.slice(-MAX_LINE), [id, node]],
+            }
           : before,
     },
   },
   read: () => [],
-  figure: ({ charges }, world) => drawStore(world, { charges }),
+  figure(payment, world) {
+    const charges = chargesOf(payment);
+    const hasBill = charges[1] || world.settings.parameters["workload"] === "off";
+    return drawStore(world, hasBill ? { charges } : {});
+  },
 });
 
 /** The mean seconds of work per request, and the utilization from 0 to 1. */

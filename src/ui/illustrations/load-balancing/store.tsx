@@ -471,7 +471,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                     message={message}
                     size={Math.min(30, 0.48 * size)}
                     isNamed={isNamed}
-                    isRepeat={!!charges?.[1]}
+                    isRepeat={!load && !!charges?.[1]}
                   />
                 </g>
               </Token>

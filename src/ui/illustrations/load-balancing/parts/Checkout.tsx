@@ -168,7 +168,7 @@ export function Checkout({
   const left =
     timer && (isPayment || node.status === "paused" ? PARCEL : (timer.due - time) * speed);
   const parcels =
-    isHidden || !left || height < 40
+    isHidden || charge || !left || height < 40
       ? 0
       : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
