@@ -154,8 +154,9 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           <Friend
             id={id}
             size={size}
-
-            mood={isHidden || (isWrong && isAgreed) ? "neutral" : moodOf(bank, props.facts)}
+            mood={
+              isHidden ? "neutral" : isWrong && isAgreed ? "worried" : moodOf(bank, props.facts)
+            }
           />
         </Clickable>
       </At>
