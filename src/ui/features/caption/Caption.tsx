@@ -2,6 +2,7 @@ import { findLesson } from "../../../lessons/catalog/lessons.ts";
 import { firstFrom } from "../../store/rows.ts";
 import type { Run } from "../../store/run.ts";
 import type { Caption as CaptionFrame, TraceRow } from "../../../worker/messages/frame.ts";
+import { namesAt } from "../../../worker/messages/names.ts";
 import {
   useHasCauses,
   useLab,
@@ -27,7 +28,12 @@ export function Caption() {
   // Presenter mode and embedded pages have no event log, which is where the "Why?" button shows its answer.
   const isStandalone = usePage((page) => page.presenter || page.embed !== null);
   const hasCauses = useHasCauses();
-  const text = caption?.[wording] ?? "";
+  const reword = usePage(({ manifest }) => namesAt(manifest, level)?.reword);
+  // A quoted request is worded for students, so it gets the same words as the child's canvas.
+  const text = (caption?.[wording] ?? "").replace(
+    /(asked for “)(.+?)(?=[,.]?”)/,
+    (_, lead: string, request: string) => lead + (reword?.(request) ?? request),
+  );
   return (
     <section data-part="caption" aria-label="What happens" className={styles.caption}>
       {caption ? (
