@@ -52,7 +52,7 @@ export const terms: readonly Term[] = [
     term: "enterprise service bus",
     also: ["ESB", "SOA", "service-oriented architecture"],
     about: "Resilience",
-    eli5: "One runner carries everyone’s tickets.",
+    eli5: "One runner carries everyone’s orders.",
     expert:
       "Central middleware that routes and translates messages between services. It’s common in service-oriented architectures.",
     related: ["microservices", "availability"],

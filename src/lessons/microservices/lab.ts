@@ -105,7 +105,7 @@ export const lab: LabGuide = {
     {
       settings: { wiring: "bus" },
       text: {
-        five: "Every waiter hands their ticket to one runner. If the runner stops, no tickets get through.",
+        five: "Every waiter hands their orders to one runner. If the runner stops, no orders get through.",
         student:
           "Every call passes through the [service bus](term:service-bus), so it’s a single point of failure for all three services.",
         expert:
@@ -115,7 +115,7 @@ export const lab: LabGuide = {
     {
       settings: { threads: "unlimited" },
       text: {
-        five: "The café has lots of waiters now, but still only one cashier. If kids come too fast, their tickets pile up.",
+        five: "The café has lots of waiters now, but still only one cashier. If kids come too fast, the line keeps growing.",
         student:
           "With no thread limit, any excess load piles up at the services. Payments can handle 10 orders per second, and its queue policy decides who gets served.",
         expert:

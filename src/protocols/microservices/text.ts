@@ -33,7 +33,7 @@ export const logEvents = {
     source: "Nygard 2007, Bulkheads",
   }),
   rejected: (shop, { service }: OfCall) => ({
-    eli5: `The ${PLACES[service]} says, “Sorry, my tray is full.”`,
+    eli5: `The ${PLACES[service]} says, “Sorry, my line is full.”`,
     expert: `${service} rejected a request from ${shop} because its queue was full.`,
     source: "Beyer et al. 2016, chapter 22",
   }),
@@ -48,7 +48,7 @@ export const logEvents = {
     weight: "detail",
   }),
   "started-empty": (service) => ({
-    eli5: `The ${PLACES[service]} is back, with an empty tray.`,
+    eli5: `The ${PLACES[service]} is open again, and no one is in line.`,
     expert: `${service} restarts with an empty queue.`,
     weight: "detail",
   }),
@@ -70,7 +70,7 @@ export const invariantInfo = {
   boundedBacklog: {
     id: "bounded-backlog",
     title: "Queues stay bounded",
-    eli5: "No pile of tickets keeps growing forever.",
+    eli5: "No line keeps growing forever.",
     source: "Beyer et al. 2016, chapter 22",
   },
   freshBeforeExpired: {
@@ -92,11 +92,11 @@ export const verdicts = {
     expert: `${lost} of the last ${all} orders didn’t succeed.`,
   }),
   overLimit: (service: string, length: number, limit: number) => ({
-    eli5: `The ${PLACES[service]} has a pile of ${length} tickets and still won’t say no.`,
+    eli5: `The ${PLACES[service]} has a line of ${length} kids and still won’t say no.`,
     expert: `${service} has ${length} requests waiting, which is over the limit of ${limit}, and it isn’t rejecting any.`,
   }),
   expiredFirst: (service: string, older: Micros) => ({
-    eli5: `The ${PLACES[service]} works on a ticket for a kid who went home, while a new kid waits.`,
+    eli5: `The ${PLACES[service]} works on an order for a kid who went home, while a new kid waits.`,
     expert: `${service} starts a request that has already timed out, ahead of one that arrived ${formatSpan(older)} later.`,
   }),
 };
@@ -115,7 +115,7 @@ export const rules: readonly Rule[] = [
   {
     id: SHED_LOAD,
     label: "shed load",
-    eli5: "When the tray of tickets is full, one kid hears, “Sorry, not now.” Without this rule, the pile can grow forever.",
+    eli5: "When the line is full, one kid hears, “Sorry, not now.” Without this rule, the line can grow forever.",
     expert:
       "A service with a full queue rejects the request that it would serve last. Without this rule, an overloaded service’s queue grows without bound.",
     source: "Beyer et al. 2016, chapter 22",
@@ -125,7 +125,7 @@ export const rules: readonly Rule[] = [
   {
     id: NEWEST_FIRST,
     label: "newest first",
-    eli5: "The newest ticket goes first. Without this rule, new kids wait behind kids who already went home.",
+    eli5: "The kid who just got here goes first. Without this rule, new kids wait behind kids who already went home.",
     expert:
       "A service takes the newest request in its queue (LIFO). Without this rule, it takes the oldest (FIFO), even if that caller has timed out.",
     source: "Maurer 2015, Adaptive LIFO",

@@ -37,7 +37,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
           key={i}
           x={left + 6 + (i + 0.5) * cell}
           y={top - 17}
-          text={width > 500 ? `${i + 1} s` : String(i + 1)}
+          text={width > 500 && !isForChild ? `${i + 1} s` : String(i + 1)}
           hue={hue}
         />
       ))}
@@ -81,7 +81,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
       <Chip
         x={width / 2}
         y={0.92 * height}
-        text={`${failedOrders} of ${orders} orders found no free clerk`}
+        text={`${failedOrders} of ${orders} ${isForChild ? "kids missed lunch" : "orders found no free clerk"}`}
         hue="bad"
         look="solid"
         size={size}

@@ -114,6 +114,7 @@ function Results({
   readonly tally: Tally;
   readonly width: number;
 }) {
+  const { isForChild } = useEnvironment();
   const [size, step] = width > 150 ? [16, 22] : [13, 16];
   const split = (width * served) / Math.max(1, served + lost);
   const bar = { y: 0.6 * step, height: 0.55 * step };
@@ -122,12 +123,18 @@ function Results({
       <Text anchor="start" text={title} size={size} />
       <rect {...bar} width={width} style={{ fill: color(lost > 0 ? "bad" : "gray") }} />
       <rect {...bar} width={split} style={{ fill: color("good") }} />
-      <Text y={1.75 * step} anchor="start" text={`${served} served`} size={size} hue="good" />
+      <Text
+        y={1.75 * step}
+        anchor="start"
+        text={`${served} ${isForChild ? "ate" : "served"}`}
+        size={size}
+        hue="good"
+      />
       <Text
         x={width}
         y={(width > 150 ? 1.75 : 2.7) * step}
         anchor="end"
-        text={`${lost} lost`}
+        text={`${lost} ${isForChild ? "didn’t" : "lost"}`}
         size={size}
         hue={lost > 0 ? "bad" : "gray"}
       />

@@ -75,8 +75,8 @@ export function Clerk({
         forChild={
           thread !== null &&
           (thread.service === "recs"
-            ? "Balloon: a waiter is getting one"
-            : "Lunch: a waiter is getting one")
+            ? "Purple waiter: getting a balloon"
+            : "Blue waiter: getting a lunch")
         }
       >
         <Uniformed
