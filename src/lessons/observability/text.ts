@@ -49,7 +49,10 @@ export const childNames = {
   Culprit: "Bad recipe",
   Unknown: "Not sure",
   culprit: "found it!",
+  "I’m innocent!": "It wasn’t me!",
   innocent: "not me!",
+  reports: "notes",
+  "can’t report": "notes get lost",
   order: "pizza",
   "Order placed": "Yum!",
   "Order failed": "No pizza!",
@@ -80,5 +83,6 @@ export const childNames = {
   "A failed order": "A ruined pizza",
   "On call at 3 a.m.": "The boss’s scorecard",
   "How long does each call travel?": "How long is each path?",
+  "I was framed!": "It wasn’t me!",
   "rolled back": "old recipe",
 };
