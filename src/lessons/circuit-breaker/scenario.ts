@@ -130,7 +130,7 @@ export const scenario = lesson({
   violations: {
     "goodput-returns": ["Goodput stayed low", "Too few pancakes!"],
     "retries-bounded": ["Too many retries", "Too many notes!"],
-    "retries-spread": ["Retries went out in a herd", "The notes all came at once!"],
+    "retries-spread": ["Retries went out in a herd", "Too many notes at the same time!"],
   },
   metrics: [
     loadAndGoodput,
