@@ -23,6 +23,15 @@ export const lab: LabGuide = {
   ],
   alarms: [
     {
+      metric: "overwriting",
+      atLeast: 1,
+      outcome: "failing",
+      headline: {
+        five: "New photos are covering old ones!",
+        student: "Stored photos are being overwritten",
+      },
+    },
+    {
       metric: "believers",
       atLeast: 2,
       outcome: "degraded",
@@ -59,7 +68,7 @@ export const lab: LabGuide = {
       text: {
         five: "Grandpa glues in whatever anyone sends him. If two animals both think they’re in charge, one photo can cover another.",
         student:
-          "The disk accepts writes from any server. An old primary that doesn’t know it’s been replaced can overwrite data that the new primary has acknowledged.",
+          "The disk accepts writes from any server. An old primary that doesn’t know it’s been replaced can overwrite the new primary’s data. The new primary can overwrite the old one’s too, even after the old one is gone.",
         expert:
           "The election alone doesn’t provide mutual exclusion at the disk. A deposed primary, or one of its delayed writes, can reuse a block that its successor has filled.",
       },

@@ -27,7 +27,12 @@ import {
 } from "../../protocols/fenced-failover/client.ts";
 import { disk, type DiskConfig } from "../../protocols/fenced-failover/disk.ts";
 import { failoverInvariants } from "../../protocols/fenced-failover/invariants.ts";
-import { failovers, primaries, rejections } from "../../protocols/fenced-failover/metrics.ts";
+import {
+  failovers,
+  primaries,
+  recentOverwrites,
+  rejections,
+} from "../../protocols/fenced-failover/metrics.ts";
 import { progressFault } from "../../protocols/fenced-failover/progress.ts";
 import { server } from "../../protocols/fenced-failover/server.ts";
 import { minElectionTimeout, type ServerConfig } from "../../protocols/fenced-failover/state.ts";
@@ -120,6 +125,7 @@ function clusterOf({ servers }: Choices) {
       rejections,
       availability("client", layout),
       failovers,
+      recentOverwrites,
       voters,
       ...games,
       album,

@@ -4,6 +4,7 @@ import {
   errorCount,
   metricValue,
   durationValue,
+  SECOND,
   type Micros,
   type NodeId,
 } from "#sdk";
@@ -70,6 +71,20 @@ export const rejections = defineMetric<Rejections>({
   read: ({ refused, overwritten }) => [
     metricValue("refused", "fenced requests", refused),
     errorCount("overwritten", "blocks overwritten", overwritten),
+  ],
+});
+
+const RECENT = 4 * SECOND;
+
+/** Counts the blocks that were just overwritten. A new primary can keep overwriting them after the old one is gone. */
+export const recentOverwrites = defineMetric<readonly Micros[]>({
+  id: "recent-overwrites",
+  start: () => [],
+  on: { log: { overwrote: (times, _, { time }) => [...times, time] } },
+  step: (times, _, { time }) =>
+    times.some((at) => time - at > RECENT) ? times.filter((at) => time - at <= RECENT) : times,
+  read: (times) => [
+    metricValue("overwriting", "blocks just overwritten", times.length, { kind: "current" }),
   ],
 });
 
