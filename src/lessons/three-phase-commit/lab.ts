@@ -1,5 +1,5 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
-import { clientCuts } from "../../protocols/two-phase-commit/lab.ts";
+import { clientFaults } from "../../protocols/two-phase-commit/lab.ts";
 
 export const lab: LabGuide = {
   about: {
@@ -88,7 +88,7 @@ export const lab: LabGuide = {
           "Nonblocking doesn’t mean available: every participant still has a veto. One that recovers in doubt has to ask for the decision.",
       },
     },
-    ...clientCuts,
+    ...clientFaults,
     {
       cut: ["participant", "participant"],
       text: {

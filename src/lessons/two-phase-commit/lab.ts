@@ -1,5 +1,5 @@
 import { SECOND, workloadTraffic, type LabGuide } from "#sdk";
-import { clientCuts } from "../../protocols/two-phase-commit/lab.ts";
+import { clientFaults } from "../../protocols/two-phase-commit/lab.ts";
 
 export const lab: LabGuide = {
   about: {
@@ -69,7 +69,7 @@ export const lab: LabGuide = {
           "Safety doesn’t depend on timing. A lost vote causes an abort, and a lost decision blocks that participant until a retransmission arrives.",
       },
     },
-    ...clientCuts,
+    ...clientFaults,
     {
       cut: ["participant", "participant"],
       text: {
