@@ -1,5 +1,6 @@
 /** Tests that the checks and metrics claim no more than they know, and that clients are served. */
 import { expect, test } from "vitest";
+import { SECOND } from "#sdk";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
 import { metricValueOf, play, resultOf } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -36,4 +37,14 @@ test("a client avoids a coordinator that finds no quorum", () => {
 test("nine servers can keep seven copies", () => {
   const run = play(scenario, "set servers 9; set n 7; set r 4; set w 4", 4);
   expect(resultOf(run, "clients-served").verdict).toBe("holds");
+});
+
+test.each([1, 2, 3, 4, 5])("the lab's suggested cuts soon cause a stale read (seed %i)", (seed) => {
+  const script = `seed ${seed}; set r 1; set w 1; at 5s cut n3-n1; at 5s cut n3-n2`;
+  const staleReads = play(scenario, script, 13)
+    .allEvents()
+    .filter(
+      (event) => event.type === "remark" && event.data.word === "stale" && event.time > 5 * SECOND,
+    );
+  expect(staleReads.length).toBeGreaterThan(0);
 });

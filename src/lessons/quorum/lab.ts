@@ -126,10 +126,18 @@ export const lab: LabGuide = {
       },
     },
     {
+      done: "set w 1",
+      text: {
+        five: "Open “More tools” and “Settings,” and set “How many to tell” to 1. Is moving faster now?",
+        student:
+          "Open “More tools” and “Settings,” and set W to 1 too. Do the quorums still have to overlap?",
+      },
+    },
+    {
       done: "cut then cut",
       text: {
         five: "Snip the lines from n3 to n1 and n2. Does anyone hear an old address?",
-        student: "With R = 1, cut n3’s links to n1 and n2, and watch for a stale read.",
+        student: "With R = W = 1, cut n3’s links to n1 and n2, and watch for a stale read.",
       },
     },
     {

@@ -208,6 +208,7 @@ export const scenario = lesson({
     read: "ask",
     quorum: "group",
     "Read quorum (R)": "How many to ask",
+    "Write quorum (W)": "How many to tell",
     Replicas: "Animals",
     "the order": "the card",
     stale: "old news",
