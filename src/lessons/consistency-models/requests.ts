@@ -1,5 +1,5 @@
 /** Keeps the clients' latest requests, for the lesson's pictures. */
-import { formatValue, type NodeId, type Operation } from "#sdk";
+import { formatValue, type Micros, type NodeId, type Operation } from "#sdk";
 
 export interface Request {
   readonly client: NodeId;
@@ -11,6 +11,9 @@ export interface Request {
   readonly from: number;
   readonly to: number | null;
   readonly hasFailed?: boolean;
+  /** The times of the call and of its successful return. */
+  readonly sentAt?: Micros;
+  readonly answeredAt?: Micros;
 }
 
 export interface Requests {
@@ -20,6 +23,7 @@ export interface Requests {
 }
 
 interface ClientEvent {
+  readonly time: Micros;
   readonly node: NodeId | null;
   readonly data: {
     readonly operation: Operation;
@@ -31,10 +35,18 @@ interface ClientEvent {
 export const NO_REQUESTS: Requests = { requests: [], count: 0 };
 const MAX_REQUESTS = 9;
 
-export function afterCall<S extends Requests>(state: S, { node, data }: ClientEvent): S {
+export function afterCall<S extends Requests>(state: S, { time, node, data }: ClientEvent): S {
   const { f, key = "x", value } = data.operation;
   const written = f === "read" ? null : formatValue(value);
-  const request = { client: node!, f, key, value: written, from: state.count, to: null };
+  const request = {
+    client: node!,
+    f,
+    key,
+    value: written,
+    from: state.count,
+    to: null,
+    sentAt: time,
+  };
   return {
     ...state,
     count: state.count + 1,
@@ -42,11 +54,11 @@ export function afterCall<S extends Requests>(state: S, { node, data }: ClientEv
   };
 }
 
-export function afterReturn<S extends Requests>(state: S, { node, data }: ClientEvent): S {
+export function afterReturn<S extends Requests>(state: S, { time, node, data }: ClientEvent): S {
   const last = state.requests.findLast(({ client }) => client === node);
   const end =
     data.outcome === "ok"
-      ? { to: state.count, value: last?.value ?? formatValue(data.value ?? null) }
+      ? { to: state.count, answeredAt: time, value: last?.value ?? formatValue(data.value ?? null) }
       : { hasFailed: true };
   return {
     ...state,

@@ -31,7 +31,7 @@ import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
 import { placeClaim } from "./parts/claims.ts";
 import { Ledger } from "./parts/Ledger.tsx";
 import { MODEL_HUES, Park, Van, Wall } from "./parts/Props.tsx";
-import { driversIn, reactionOf, turnoutOf } from "./parts/reaction.ts";
+import { driversIn, reactionOf, turnoutOf, withWait } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
 import { Balloons, Fork, Tables } from "./parts/Turnout.tsx";
 
@@ -390,9 +390,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const client = guestOf(id);
         const [x, side] = [guestX(id), sideOf(id)];
         const isKnown = deciding === null || deciding === id;
-        const reaction = isKnown
+        const usual = isKnown
           ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
           : null;
+        const reaction = isChallenge ? withWait(usual, client, requests) : usual;
         // These delays match the second question in final-challenge.md.
         const speech =
           isPlanning && plan && side >= 0

@@ -93,3 +93,22 @@ export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, rea
     if (day !== null) turnout.set(day, [...(turnout.get(day) ?? []), client]);
   return turnout;
 }
+
+/** The longest average wait that the final challenge allows, in µs. */
+const PATIENCE = 350_000;
+
+/** Makes a reaction say how long the latest request took, in the final challenge's round about the menu. */
+export function withWait(
+  reaction: Reaction | null,
+  client: string,
+  requests: readonly Request[],
+): Reaction | null {
+  const last = requests.findLast((one) => one.client === client);
+  const isMenu = requests.some(({ value }) => value === "Pie");
+  if (!reaction || !isMenu || last?.key !== "y" || last.answeredAt === undefined) return reaction;
+  const wait = last.answeredAt - last.sentAt!;
+  return {
+    text: `${last.f === "read" ? "Read" : "Saved"} ${last.value}\nin ${(wait / 1_000_000).toFixed(2)} s`,
+    ...(wait > PATIENCE ? BEHIND : FINE),
+  };
+}
