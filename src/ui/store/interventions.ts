@@ -7,6 +7,7 @@ import type { Queries } from "./queries.ts";
 import { formatRejection, getRejection, withoutLine, type Rejection } from "./rejection.ts";
 import { freshScript, healAll } from "./scripts.ts";
 import type { Simulation } from "./simulation.ts";
+import type { AppearanceSlice } from "./slices/appearance.ts";
 import type { ExplanationActions } from "./slices/explanations.ts";
 import type { InterventionsSlice } from "./slices/interventions.ts";
 import type { NotificationActions } from "./slices/notifications.ts";
@@ -20,7 +21,7 @@ export type Interventions = ReturnType<typeof createInterventions>;
  */
 export function createInterventions(
   simulation: Simulation,
-  page: StoreApi<InterventionsSlice & SessionSlice>,
+  page: StoreApi<AppearanceSlice & InterventionsSlice & SessionSlice>,
   { toast }: Pick<NotificationActions, "toast">,
   { openSearch }: Pick<ExplanationActions, "openSearch">,
   { link, record }: Pick<Queries, "link" | "record">,
