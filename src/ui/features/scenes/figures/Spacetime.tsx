@@ -59,8 +59,8 @@ export function Spacetime({ figure }: { readonly figure: Diagram }) {
             <line className={styles.future} x1={left} x2={width - em / 2} y1={y} y2={y} />
             <path d={`M${width} ${y}l${-0.7 * em} ${-0.35 * em}v${0.7 * em}z`} />
             <line x1={left} x2={right} y1={y} y2={y} />
-            {downs.map(([from, to]) => (
-              <line key={from} className={styles.down} x1={from} x2={to} y1={y} y2={y} />
+            {downs.map(([from, to], k) => (
+              <line key={k} className={styles.down} x1={from} x2={to} y1={y} y2={y} />
             ))}
           </g>
         ))}

@@ -144,10 +144,13 @@ export function layOutSpacetime(
         present,
         ...placed.filter((_, i) => events[i]!.node === id).map((event) => event.x),
       ),
-      downs: down.map(
-        (downtime) =>
-          [x(Math.max(from, downtime.from)), Math.min(present, x(downtime.to ?? now))] as const,
-      ),
+      // The lab's range slides, so a downtime can be over before the range starts.
+      downs: down
+        .filter((downtime) => (downtime.to ?? now) > from)
+        .map(
+          (downtime) =>
+            [x(Math.max(from, downtime.from)), Math.min(present, x(downtime.to ?? now))] as const,
+        ),
     })),
     events: placed,
     messages: messages.map(({ sending, receipt, to: receiver, arrives }) => ({

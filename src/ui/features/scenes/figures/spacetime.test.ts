@@ -130,3 +130,13 @@ test("a label with arrows on both sides moves sideways", () => {
   expect(box.y).toBeGreaterThan(dot.y);
   expect(box.x + box.width / 2).toBeLessThan(dot.x - 14);
 });
+
+test("a downtime that ended before the range isn't drawn", () => {
+  const down = [
+    { from: 10, to: 50 },
+    { from: 80, to: 150 },
+  ];
+  const processes = figure.processes.map(({ id }) => ({ id, down }));
+  const { lines } = layOutSpacetime({ ...figure, processes, from: 100 }, run.time, 800, 20);
+  expect(lines[0]!.downs.map(([start]) => start)).toEqual([lines[0]!.left]);
+});
