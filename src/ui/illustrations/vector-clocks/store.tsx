@@ -27,9 +27,9 @@ import { Cart, Items, List, Shelves } from "./parts/Groceries.tsx";
 import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
 import { Race } from "./parts/Race.tsx";
 import { Remark } from "./parts/Remark.tsx";
-import { hasEverything, lacksOf, Lists, Someone } from "./parts/Roommates.tsx";
+import { hasEverything, lacksOf, Lists, Someone, useIsExercise } from "./parts/Roommates.tsx";
 import { placesOf, routeOf, type Props } from "./parts/store-layout.ts";
-import { formatVector, hueFor } from "./parts/Vectors.tsx";
+import { formatVector, hueFor, signOf } from "./parts/Vectors.tsx";
 
 /** A message that takes this long gets a snail, and one that arrives this soon is compared. Both are in µs. */
 const [SLOW, SOON] = [550_000, 450_000];
@@ -105,12 +105,19 @@ function Shop(props: Props) {
   const height = props.height - top;
   const who = facts.roommates[0]!;
   const coming = facts.coming && facts.coming.arrives - time < SOON ? facts.coming : null;
-  const latest = deciding === null ? facts.latest : null;
+  const isExercise = useIsExercise(who);
+  // The exercise starts where the scene ended, and the scene's last verdict would only distract.
+  const isLeftOver =
+    isExercise &&
+    facts.latest !== null &&
+    signOf(facts.latest.stored, facts.latest.arriving) === ">";
+  const latest = deciding === null && !isLeftOver ? facts.latest : null;
   const choice = facts.hasVersions ? (latest ?? coming) : null;
   const lacks = lacksOf(props);
-  const { you, actionOn } = useEnvironment();
-  // The exercise starts with a full cart, which is nothing to celebrate yet.
-  const isExercise = Boolean(actionOn({ type: "node", id: who.id }));
+  const { you, isChallenge } = useEnvironment();
+  // The exercise starts with everything but the eggs, which is nothing to celebrate yet.
+  const isUnfinished = isExercise && !who.versions.some(({ items }) => items.includes("eggs"));
+  const hasUnwantedConflict = (isExercise || isChallenge) && who.versions.length > 1;
   const stripe = width / STRIPES;
   // A strip has no homes, so the friend who crashes appears in place of the shelves.
   const watched = isStrip && facts.roommates.find(({ isWatched }) => isWatched);
@@ -137,17 +144,17 @@ function Shop(props: Props) {
         <Lists who={who} hasRoom={isLarge} {...props} />
       </At>
       {isSorting && <Places {...props} />}
-      {lacks.length > 0 && (
+      {(lacks.length > 0 || hasUnwantedConflict) && (
         <At x={isLarge ? cart : 78} y={isLarge ? 34 : 30}>
           <Chip
-            text={`No ${lacks.join(" or ")}!`}
+            text={lacks.length > 0 ? `No ${lacks.join(" or ")}!` : "Two lists!"}
             hue="bad"
             look="solid"
             size={isLarge ? 18 : 13}
           />
         </At>
       )}
-      {!isSorting && !isExercise && hasEverything(props, you !== null) && (
+      {!isSorting && !isUnfinished && hasEverything(props, you !== null) && (
         <At x={isLarge ? cart + 10 : 88} y={isLarge ? 36 : 30}>
           <Chip text="Party time!" hue="good" look="solid" size={isLarge ? 18 : 13} />
           {isLarge && who.versions.length === 1 && (

@@ -37,14 +37,24 @@ export function hasEverything(props: Props, isRolePlay: boolean): boolean {
   return isSettled && itemsOf(shopper).length > 1 && lacksOf(props).length === 0;
 }
 
+/** Returns whether the learner can make this person send a list. */
+export function useIsExercise({ id }: Roommate): boolean {
+  return Boolean(useEnvironment().actionOn({ type: "node", id }));
+}
+
 /** Draws a person with their name. Their clock appears only if it stamps a merge, or if a crash puts it at risk. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
-  const { you, isForChild } = useEnvironment();
+  const { you, isForChild, isChallenge } = useEnvironment();
+  const isExercise = useIsExercise(who);
   const { size, isLarge } = placesOf(props);
   const { id, isDown, clock, isReset, hasRestarted, lost, versions } = who;
   const isHidden = props.deciding !== null && props.deciding !== id;
   const { roommates } = props.facts;
   const isHappy = versions.length === 1;
+  // In the exercise and the final challenge, the goal is to avoid a conflict.
+  const isGoalMissed = isChallenge
+    ? roommates[0]!.versions.length > 1
+    : isExercise && roommates.some((one) => one.versions.length > 1);
   const isUpset =
     lost.length > 0 ||
     lacksOf(props).some((item) => id === roommates[0]!.id || itemsOf(who).includes(item));
@@ -53,7 +63,11 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
     versions.length > 1 &&
     versions.every(({ items }) => items.length === new Set(itemsOf(who)).size);
   const content =
-    isReset || isToBlame || isFalseConflict ? "worried" : isHappy ? "happy" : "neutral";
+    isReset || isToBlame || isFalseConflict || isGoalMissed
+      ? "worried"
+      : isHappy
+        ? "happy"
+        : "neutral";
   const mood = isDown ? "asleep" : isUpset ? "sad" : isHidden ? "neutral" : content;
   const isMerging =
     !props.facts.race &&
