@@ -43,6 +43,7 @@ const LESSON_PARTS = [
   "ui/features/menu/CanvasMenu.tsx",
   "ui/features/inspect/NodeInspector.tsx",
   "ui/features/inspect/LieForm.tsx",
+  "ui/app/presenter/LectureButtons.tsx",
   "ui/components/position-popover.ts",
   "ui/canvas/trails.ts",
   "ui/canvas/outlines.ts",

@@ -2,7 +2,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { describe, expect, it, test } from "vitest";
 import { lessons } from "../catalog/lessons.ts";
 import { termsByLesson } from "../catalog/term-uses.ts";
-import { Glossary, glossary, type Term } from "./index.ts";
+import { Glossary } from "./lookup.ts";
+import { glossary, type Term } from "./index.ts";
 
 /** All terms: the shared ones, followed by those defined in individual lesson folders. */
 const terms = Object.values({

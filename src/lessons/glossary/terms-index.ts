@@ -1,4 +1,5 @@
 /** Collects every term in one chunk. Shared terms are in `terms.ts`, and a lesson's own are in its `glossary.ts`. */
+import { Glossary } from "./lookup.ts";
 import type { Term } from "./term.ts";
 import { terms } from "./terms.ts";
 
@@ -7,4 +8,4 @@ const found = import.meta.glob<readonly Term[]>("/src/lessons/*/glossary.ts", {
   eager: true,
 });
 
-export const allTerms: readonly Term[] = [...terms, ...Object.values(found).flat()];
+export const wholeGlossary = new Glossary([...terms, ...Object.values(found).flat()]);

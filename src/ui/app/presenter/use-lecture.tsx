@@ -1,21 +1,14 @@
-import {
-  BookOpen,
-  Lightbulb,
-  Maximize,
-  Minimize2,
-  Pencil,
-  QrCode,
-  Square,
-  type LucideIcon,
-} from "lucide-react";
 import { useCallback, useEffect, useRef, useState } from "react";
 import { useLab, usePage } from "../../components/lab-context.ts";
-import { Button } from "../../components/Button.tsx";
 import type { Overlay } from "../../store/slices/overlays.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { usePresenterKeys, type KeyHandler } from "./keys.ts";
+import type { LectureControl } from "./LectureButtons.tsx";
 
+const LectureButtons = lazy(() =>
+  import("./LectureButtons.tsx").then((file) => ({ default: file.LectureButtons })),
+);
 const LectureLayers = lazy(() =>
   import("./LectureLayers.tsx").then((file) => ({ default: file.LectureLayers })),
 );
@@ -42,27 +35,19 @@ export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {
     lab.playbackControls.pause();
     lab.overlays.setOverlay(overlay);
   };
-  const controls: readonly (readonly [
-    label: string,
-    key: string,
-    Icon: LucideIcon,
-    act: () => void,
-    on?: boolean,
-  ])[] = [
-    ["Explanation", "Shift R", BookOpen, () => setExplained(!explained), explained],
-    ["Spotlight", "Shift L", Lightbulb, () => setSpotlight(!spotlight), spotlight],
-    ["Blank screen", "B", Square, () => setBlack(true)],
-    ["QR code", "Shift Q", QrCode, open("join")],
-    ["Edit caption", "Shift N", Pencil, open("prepare")],
-    ...(document.fullscreenEnabled
-      ? [["Full screen", "Shift F", Maximize, switchFullScreen] as const]
-      : []),
-    ["Exit presentation", "F", Minimize2, () => lab.page.setState({ presenter: false })],
+  const controls: readonly LectureControl[] = [
+    ["Explanation", "Shift R", () => setExplained(!explained), explained],
+    ["Spotlight", "Shift L", () => setSpotlight(!spotlight), spotlight],
+    ["Blank screen", "B", () => setBlack(true)],
+    ["QR code", "Shift Q", open("join")],
+    ["Edit caption", "Shift N", open("prepare")],
+    ...(document.fullscreenEnabled ? [["Full screen", "Shift F", switchFullScreen] as const] : []),
+    ["Exit presentation", "F", () => lab.page.setState({ presenter: false })],
   ];
   const close = (set: (on: boolean) => void): KeyHandler => ({ down: () => set(false) });
   const table: typeof keys = {
     ...Object.fromEntries(
-      controls.map(([, key, , down]) => [key.toLowerCase().replace(" ", "+"), { down }]),
+      controls.map(([, key, down]) => [key.toLowerCase().replace(" ", "+"), { down }]),
     ),
     ...keys,
     // Clickers send one of these keys to blank the screen.
@@ -98,18 +83,11 @@ export function useLecture(keys: Readonly<Record<string, KeyHandler | null>> = {
   return {
     explained,
     closeExplanation: () => setExplained(false),
-    buttons: controls.map(([label, key, Icon, onPress, on]) => (
-      <Button
-        key={label}
-        variant="plain"
-        shortcut={key}
-        {...(on !== undefined && { pressed: on })}
-        onClick={onPress}
-      >
-        <Icon aria-hidden="true" />
-        {label}
-      </Button>
-    )),
+    buttons: (
+      <LazyBoundary>
+        <LectureButtons controls={controls} />
+      </LazyBoundary>
+    ),
     layers: presenting && (
       <LazyBoundary failure={null}>
         <LectureLayers spotlight={spotlight} black={black} onEndBlack={endBlack} />
