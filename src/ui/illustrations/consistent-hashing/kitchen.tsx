@@ -144,7 +144,7 @@ function Numbered({ facts, width, height, messages }: Props) {
 function Round({ facts, width, messages, deciding }: Props) {
   const { center, radius, seats, shelves, shelvesEnd, cook, cooks, hats } =
     width > 500 ? WIDE : NARROW;
-  const { actionOn, dialFor, isForChild } = useEnvironment();
+  const { actionOn, dialFor, isChallenge, isForChild } = useEnvironment();
   const { servers } = facts;
   const stocked = servers.filter(
     ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
@@ -270,7 +270,7 @@ function Round({ facts, width, messages, deciding }: Props) {
           {width > 500 && server.seats.length !== 1 && (
             // A chef with many seats stands beside the shelf instead.
             <At x={-23} y={step - 28} opacity={server.isMember ? 1 : 0.4}>
-              <Portrait server={server.epoch} size={32} mood={moodOf(server, facts)} />
+              <Portrait server={server.epoch} size={32} mood={moodOf(server, facts, isChallenge)} />
             </At>
           )}
         </At>

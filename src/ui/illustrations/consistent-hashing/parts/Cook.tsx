@@ -24,7 +24,7 @@ function opinionOf(facts: Kitchen, isForChild: boolean, isChallenge = false): Re
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
   if (facts.lost.length > 0) return { text: "Those were\nGrandma’s!", mood: "sad", hue: "bad" };
   // Only the ring's picture has shelves.
-  if (!facts.division && facts.servers.some((one) => isOverloaded(one, facts)))
+  if (!facts.division && facts.servers.some((one) => isOverloaded(one, facts, isChallenge)))
     return { text: "Did that shelf\njust crack?", mood: "worried", hue: "warning" };
   if (facts.movedTwice.length > 0)
     return { text: "Moved again?!", mood: "worried", hue: "warning" };
@@ -45,7 +45,7 @@ function reportOf(caption: string, isForChild: boolean): Remark | null {
     return { text, mood: "sad", hue: "bad" };
   }
   if (caption.endsWith("no such key"))
-    return { text: "No such key?\nI just saved it!", mood: "sad", hue: "bad" };
+    return { text: "No such key?\nBut it exists!", mood: "sad", hue: "bad" };
   if (!caption.includes("cake")) return null;
   return caption.endsWith("done")
     ? { text: "Carrot cake\nis saved!", mood: "happy", hue: "good" }

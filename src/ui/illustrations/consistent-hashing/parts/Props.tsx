@@ -23,13 +23,17 @@ type Stock = Pick<Kitchen, "keys" | "servers" | "headline">;
 
 /** How many recipes fit on a shelf. */
 export const CAPACITY = 9;
+/** The most recipes per shelf that `final-challenge.md` allows once a server has retired. */
+export const GOAL = 6;
 /** With too many keys to draw as recipes, a server is overloaded above this many times its fair share. */
 const OVERLOAD = 1.25;
 
 export const fairShare = ({ keys, servers }: Stock) =>
   keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
-export const isOverloaded = ({ count }: Server, facts: Stock) =>
-  count > (facts.keys[0]?.emblem ? CAPACITY : Math.ceil(OVERLOAD * fairShare(facts)));
+export function isOverloaded({ count }: Server, facts: Stock, isChallenge = false) {
+  if (isChallenge && facts.servers.some(({ hasLeft }) => hasLeft)) return count > GOAL;
+  return count > (facts.keys[0]?.emblem ? CAPACITY : Math.ceil(OVERLOAD * fairShare(facts)));
+}
 export const hueIn = ({ servers }: Stock, id: string): Hue => {
   const server = servers.find((one) => one.id === id);
   return server ? hueOf(server.epoch) : "gray";
@@ -121,11 +125,11 @@ export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number })
 }
 
 /** Returns the mood of a chef who is awake. No one grins at a full shelf or at bad news. */
-export function moodOf(server: Server, facts: Stock) {
+export function moodOf(server: Server, facts: Stock, isChallenge = false) {
   const isWaiting = facts.keys.some(({ node, open }) => open && node === server.id);
   const isFull = facts.keys[0]?.emblem && server.count === CAPACITY;
   const isReshuffled = facts.keys.filter(({ moved }) => moved).length > 0.7 * facts.keys.length;
-  if (isWaiting || isReshuffled || isOverloaded(server, facts)) return "worried";
+  if (isWaiting || isReshuffled || isOverloaded(server, facts, isChallenge)) return "worried";
   return isFull || facts.headline.severity === "bad" ? "neutral" : "happy";
 }
 
@@ -144,7 +148,7 @@ export function Chef({
   /** Whether the tag includes a position on the ring. */
   readonly isSeated?: boolean;
 }) {
-  const { nodeOf, isForChild, you } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge, you } = useEnvironment();
   const { id, isMember, epoch } = server;
   const isDown = nodeOf(id)?.status === "crashed";
   const half = (isSeated && size > 30 ? 0.92 : 0.75) * size;
@@ -162,7 +166,7 @@ export function Chef({
           id={id}
           look={lookOf(epoch)}
           size={size}
-          mood={isDown ? "asleep" : moodOf(server, facts)}
+          mood={isDown ? "asleep" : moodOf(server, facts, isChallenge)}
         />
         {!isForChild && <Hat hue={hue} size={size} />}
       </At>

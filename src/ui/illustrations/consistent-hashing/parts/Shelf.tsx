@@ -12,7 +12,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { Food } from "./Food.tsx";
-import { CAPACITY, fairShare, isOverloaded } from "./Props.tsx";
+import { CAPACITY, fairShare, GOAL, isOverloaded } from "./Props.tsx";
 
 interface ShelfProps {
   readonly server: Server;
@@ -22,9 +22,6 @@ interface ShelfProps {
   /** Whether the learner can't know what's on it. */
   readonly isHidden: boolean;
 }
-
-/** The most recipes per shelf that the second round of `final-challenge.md` allows. */
-const GOAL = 6;
 
 /** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
@@ -39,7 +36,10 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const isWide = width > 150;
   const items = server.shelf;
   const hasSlots = isWide && !!facts.keys[0]?.emblem;
-  const isOver = !server.hasLeft && isOverloaded(server, facts);
+  const isOver = !server.hasLeft && isOverloaded(server, facts, isChallenge);
+  // In the final challenge, a cracked shelf sags into the labels below it, and its own arrivals are what matter.
+  const isBystander =
+    isChallenge && !isOver && facts.servers.some((one) => isOverloaded(one, facts, true));
   const rows = !isWide && items.length > 5 ? 2 : 1;
   const board = height - 10;
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
@@ -87,7 +87,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
           size={13}
         />
       )}
-      {hasSlots && !isHidden && !isForChild && gained > 0 && (
+      {hasSlots && !isHidden && !isForChild && !isBystander && gained > 0 && (
         <Text
           x={80}
           y={labelY}
