@@ -26,7 +26,7 @@ interface ClusterProps extends PictureProps<Assembly> {
 
 export function Cluster({ detail, size, ...props }: ClusterProps) {
   const { facts, width, deciding } = props;
-  const { isLab, isPlanning, you } = useEnvironment();
+  const { isChallenge, isLab, isPlanning, you } = useEnvironment();
   const isWide = width > 500;
   const [banner, top] = isWide ? [88, 166] : [64, 112];
   const ids = facts.members.map(({ id }) => id);
@@ -54,7 +54,7 @@ export function Cluster({ detail, size, ...props }: ClusterProps) {
   return (
     <>
       <Banner
-        tour={isLab ? facts : withRegret(facts)}
+        tour={isLab ? facts : withRegret(facts, isChallenge)}
         width={width}
         height={banner}
         isHidden={false}
