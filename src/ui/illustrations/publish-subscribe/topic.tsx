@@ -169,7 +169,7 @@ function Convoy({ message, size }: { readonly message: Traveler; readonly size: 
 
 function Picture(props: PictureProps<Topic>) {
   const { facts, width, height, deciding } = props;
-  const { isForChild, you, nodeOf, isPlanning } = useEnvironment();
+  const { isForChild, you, nodeOf, isChallenge, isPlanning } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;
@@ -200,7 +200,8 @@ function Picture(props: PictureProps<Topic>) {
       return kind !== "mailer" || generation !== null || value === undefined;
     });
   const mailers = readers.filter(({ kind }) => kind === "mailer").length;
-  const countsLosses = isWide && (facts.focus === "steps" || facts.focus === "generations");
+  const countsLosses =
+    isWide && (isChallenge || facts.focus === "steps" || facts.focus === "generations");
   const duplicates = orders.reduce((sum, { coupons }) => sum + Math.max(0, coupons - 1), 0);
   const margin = isWide ? 12 : 5;
   const [left, street] = [width - sign - margin - 14, 0.6 * roof];

@@ -288,7 +288,7 @@ function Coupon({
   const { isForChild } = useEnvironment();
   const [prize, nothing] = isForChild ? ["card", "none"] : ["$20", "$0"];
   const hue = isSkipped || coupons > 1 ? "bad" : coupons === 1 ? "good" : "gray";
-  const count = coupons > 1 && !isWide ? `× ${coupons}` : prize;
+  const repeat = isWide ? "extra" : `× ${coupons}`;
   return (
     <>
       <path
@@ -298,8 +298,8 @@ function Coupon({
         style={{ fill: coupons === 0 ? SURFACE : tint(hue, 0.3), stroke: color(hue) }}
       />
       <Text
-        text={isSkipped ? nothing : coupons === 0 ? "…" : count}
-        size={isWide && !isForChild ? 15 : 13}
+        text={isSkipped ? nothing : coupons === 0 ? "…" : coupons > 1 ? repeat : prize}
+        size={isWide && !isForChild && coupons < 2 ? 15 : 13}
         hue={hue}
         weight={800}
       />
