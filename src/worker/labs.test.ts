@@ -11,6 +11,7 @@ import { scriptSchemaOf } from "../sim/script-schema.ts";
 import { withoutEnd } from "./change-script.ts";
 import { rowsIn } from "./messages/activity.ts";
 import { nextRequest } from "./messages/click-request.ts";
+import { namesAt } from "./messages/names.ts";
 import { nameKey } from "./name-key.ts";
 import { namesMissingNode, nextSuggestion } from "./messages/suggestions.ts";
 import { loadScenario, scenarioIds } from "./scenarios.ts";
@@ -22,6 +23,10 @@ const lessonFiles = import.meta.glob<SceneLesson>("/src/lessons/*/lesson.md", {
 
 /** A lab must show some activity within this time, in simulated µs. */
 const RESPONSE_TIME = 3 * SECOND;
+
+/** Matches an ID such as `n1`, and the technical terms that are most likely to reach a child's text. */
+const JARGON =
+  /\b(?:[a-z]{1,4}\d+|ms|ack|timeout|timed out|replica|quorum|node|commit|abort|epoch|latency|request|server|client|partition|violate|guarantee|stale|transaction)(?:s|e?d|ted)?\b/;
 
 const labIds = testSize(["cap", "raft-election", "caching"], sweep(scenarioIds));
 const scenarios = await Promise.all(labIds.map(async (id) => (await loadScenario(id))!));
@@ -173,6 +178,29 @@ describe.each(labIds)("the %s lab", (id) => {
       expect(isSilent, fault).toBe(false);
       expect(session.situation().facts, fault).not.toEqual([]);
     }
+  });
+
+  test("tells a child about a crash and a partition without IDs or jargon", async () => {
+    const session = await open();
+    const ids = session.manifest.nodes.map((node) => node.id);
+    const side = (parity: number) => ids.filter((_, i) => i % 2 === parity).join(" ");
+    const [server] = serversOf(session);
+    const told: string[] = [];
+    for (const fault of [
+      `crash ${server}`,
+      `restart ${server}; partition ${side(0)} | ${side(1)}`,
+    ]) {
+      await session.play(3 * SECOND);
+      await session.act(fault);
+      for (let second = 0; second < 6; second++) {
+        await session.play(SECOND);
+        const { headline, facts } = session.situation("five");
+        told.push(headline, ...facts);
+      }
+    }
+    told.push(...session.run.rows.notable.map(({ eli5 }) => eli5));
+    const { rename } = namesAt(session.manifest, "five")!;
+    expect(told.map((text) => rename(text)).find((text) => JARGON.test(text))).toBeUndefined();
   });
 
   test("stops looking healthy when every server is down", async () => {

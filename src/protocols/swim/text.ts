@@ -148,7 +148,7 @@ export const verdicts = {
     timeout: Micros,
     periods: number,
   ) => ({
-    eli5: `${node} crossed ${whom} off, but ${whom} is awake. They just couldn’t hear each other. Nothing was guaranteed.`,
+    eli5: `${node} crossed ${whom} off, but ${whom} is awake. They just couldn’t hear each other.`,
     expert: `${node} declared ${whom} failed at ${formatSeconds(time)}, although ${whom} hadn’t crashed. But in the previous ${formatSeconds(timeout)}, they could reach each other for only ${periods} consecutive periods. Nothing was guaranteed.`,
   }),
   falselyConfirmed: (
