@@ -112,7 +112,7 @@ interface LeavesProps extends PictureProps<Library> {
 
 function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
   const { leaves, waits, began, hedged, waited } = facts;
-  const { you, isLab, isForChild } = useEnvironment();
+  const { you, isLab, isForChild, isChallenge } = useEnvironment();
   // A learner who plays the root sees the leaves' state only after the last decision, when a long search is over.
   const isHidden = you !== null && (waited ?? 0) < LATE;
   const isWide = width > 500;
@@ -179,7 +179,8 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
         {showsTrips && (
           <Chip
             x={tripX}
-            y={tripY}
+            // The final challenge's short paths would put the label under a crashed leaf's cross.
+            y={tripY - (isChallenge && isWide ? 12 : 0)}
             text={isForChild ? pace : `${trip}${isWide ? "\nround trip" : ""}`}
             hue={isFar ? "warning" : "gray"}
             size={isWide ? 16 : 13}
