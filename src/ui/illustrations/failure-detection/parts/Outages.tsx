@@ -12,7 +12,7 @@ const TIMINGS = ["early", "spread", "late"];
 /** Bo sends one heartbeat at each of these seconds. */
 const BEATS = Array.from({ length: 29 }, (_, i) => i + 1);
 /** The most heartbeats that a plan can destroy, which matches the first round's check. */
-const BUDGET = 6;
+export const BUDGET = 6;
 
 function forecastOf(plan: readonly number[] | undefined) {
   // The first three questions set the storms' lengths, and the fourth sets their timing.
