@@ -85,8 +85,15 @@ export function Terminal({
   );
   const isSeated = (id: string) =>
     newest?.chart.some(({ passenger }) => passenger === (id === "c1" ? "Alice" : "Bob"));
+  // If the learner lets a second command win a slot, the passenger who had it protests.
+  // In the final challenge, that's Alice, and the round can stop before any chart has changed.
+  const isRobbed = (id: string) =>
+    (isChallenge ? id === "c1" : you !== null && !isSeated(id)) &&
+    verdicts[0] === "two values" &&
+    !nodeOf(id)?.waitingSince &&
+    nodeOf(id)?.outcomes?.latest.note === "confirmed";
   const aboard = CLIENTS.filter(
-    (id) => !isLab && !isDisputed && isSeated(id) && nodeOf(id)?.outcomes,
+    (id) => !isLab && !isDisputed && !isRobbed(id) && isSeated(id) && nodeOf(id)?.outcomes,
   );
   const inFront = newest?.chart[0]?.passenger === "Bob" ? "c2" : "c1";
   // The front window is seat 12F.
@@ -104,13 +111,6 @@ export function Terminal({
     aboard.includes("c2") &&
     !!answer &&
     (!needsCheckIn || answer.note !== "confirmed");
-  // If the learner lets a second command win a slot, the passenger who had it protests.
-  const isRobbed = (id: string) =>
-    (isChallenge === true || you !== null) &&
-    verdicts[0] === "two values" &&
-    !isSeated(id) &&
-    !nodeOf(id)?.waitingSince &&
-    nodeOf(id)?.outcomes?.latest.note === "confirmed";
   const moodOf = (id: string) => {
     if (isDisputed) return "worried";
     if (isRobbed(id)) return "sad";
