@@ -113,7 +113,7 @@ function Tray({ pitch }: { readonly pitch: number }) {
 
 function Picture(props: PictureProps<Factory>) {
   const { facts, width, height, messages, deciding } = props;
-  const { isPlanning, isForChild, isCut, nodeOf, you } = useEnvironment();
+  const { isChallenge, isPlanning, isForChild, isCut, nodeOf, you } = useEnvironment();
   const { acceptors, proposers, sleeper, learners, batch, chosen, hasBallots, isLab } = facts;
   const { isWide, hasBelt, floor, top, pitch, station, side, person, middle } = layoutOf(props);
   // On a phone, the learner's station and those above it move up, to make room for the “You” under it.
@@ -231,9 +231,12 @@ function Picture(props: PictureProps<Factory>) {
                 ? 2 * side - (isWide && !isForChild ? 14 : 8)
                 : 0
             }
+            // A round of the final challenge stops while the rejections are still in flight.
             isRejected={news.some(
               ({ to, label, fate }) =>
-                to === proposer.id && fate === "arrived" && label.startsWith("reject"),
+                to === proposer.id &&
+                (fate === "arrived" || isChallenge) &&
+                label.startsWith("reject"),
             )}
             needed={(acceptors.length >> 1) + 1}
             hasBallots={hasBallots}
