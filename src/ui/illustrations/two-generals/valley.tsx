@@ -88,14 +88,16 @@ function Landscape(props: PictureProps<Valley>) {
 
 /** Draws a general's camp and army, which marches to the walls if the general attacks. */
 function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const { attackers, generals } = props.facts;
   const { scale, field, camps } = placesOf(props);
   const [x, hue, inward] = [camps[side]!, HUES[side]!, side === 0 ? 1 : -1];
   const attacks = attackers?.includes(generals[side]!) === true;
   const isAlone = attacks && attackers.length === 1;
   const front = attacks ? props.width / 2 - inward * (isAlone ? 144 : 122) * scale : x;
-  const result = isAlone ? "wiped out" : attacks ? "Victory!" : "in camp";
+  // In the final challenge, the learner defends the city, so a joint attack is a defeat.
+  const conquest = isChallenge ? "took your city" : "Victory!";
+  const result = isAlone ? "wiped out" : attacks ? conquest : "in camp";
   return (
     <>
       <At
@@ -117,7 +119,7 @@ function Camp({ side, ...props }: PictureProps<Valley> & { readonly side: number
         {attackers && (
           <Chip
             text={result}
-            hue={isAlone ? "bad" : attacks ? "good" : "gray"}
+            hue={attacks ? (isAlone || isChallenge ? "bad" : "good") : "gray"}
             look={attacks ? "solid" : "soft"}
           />
         )}
