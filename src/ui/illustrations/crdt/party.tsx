@@ -309,7 +309,7 @@ function Exchange({
             <Guest
               replica={replica}
               mood={knowsLoss || replica.copy.value.startsWith("−") ? "sad" : undefined}
-              remark={isPair && deciding === null ? remarkOf(replica, replicas) : null}
+              remark={isPair && deciding === null ? remarkOf(replica, replicas, isChallenge) : null}
               size={person}
               inward={i === 0 ? 1 : -1}
               isSpeaking={

@@ -28,8 +28,12 @@ function isOvercounted(replicas: readonly Replica[]): boolean {
 export function remarkOf(
   { id, copy, unwanted }: Replica,
   replicas: readonly Replica[],
+  isChallenge: boolean,
 ): Remark | null {
   const isAlice = id === "n1";
+  // In the final challenge, Alice adds a second milk, and only Bob can remove it.
+  const isMilkGone = copy.items.some((one) => one.text === "milk" && one.count > 1 && one.isGone);
+  if (isChallenge && isAlice && isMilkGone) return { text: "Where’s\nmy milk?", mood: "sad" };
   if (unwanted !== null) return worried(`Who ordered\n${unwanted}?!`);
   if (isOvercounted(replicas))
     return isAlice

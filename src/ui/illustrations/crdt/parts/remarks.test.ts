@@ -1,0 +1,22 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import { scenario } from "../../../../lessons/crdt/scenario.ts";
+import { figureOf, play } from "../../../../lessons/testing/play.ts";
+import type { Party } from "../../../../protocols/crdt/party.ts";
+import { remarkOf } from "./remarks.ts";
+
+test.each([
+  ["2s", undefined],
+  ["4s", "Where’s\nmy milk?"],
+])("Alice misses her milk only if Bob saw it before his remove at %s", (time, text) => {
+  const script = [
+    "set spread op-based",
+    "set workload off",
+    "set object cart",
+    "at 100ms client c1 add cart milk",
+    "at 2s client c1 add cart milk",
+    `at ${time} client c2 remove cart milk`,
+  ].join("; ");
+  const { replicas } = (figureOf(play(scenario, script, 6), "party") as Illustration<Party>).facts;
+  expect(remarkOf(replicas[0]!, replicas, true)?.text).toBe(text);
+});
