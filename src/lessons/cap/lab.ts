@@ -114,8 +114,9 @@ export const lab: LabGuide = {
     {
       done: "set mode AP",
       text: {
-        five: "Leave the wall up, and make the animals “quick.” Does everyone hear the newest plan?",
-        student: "With the network split, switch to AP and watch the stale reads.",
+        five: "Leave the wall up, and make the animals “quick.” Once Mia finds an animal on her side, does she hear the newest plan?",
+        student:
+          "With the network split, switch to AP. Once Alice finds a replica on her side, watch for stale reads.",
       },
     },
     {
@@ -123,7 +124,7 @@ export const lab: LabGuide = {
       text: {
         five: "Wait until someone hears an old plan. Then use “Heal all” and watch the animals catch up.",
         student:
-          "Wait for a stale read, then use “Heal all” and watch the replicas converge. Which writes survive?",
+          "Wait for a stale read. Alice might need about 10 seconds to find a replica on her side. Then use “Heal all.” Which writes survive?",
       },
     },
     {
