@@ -1,4 +1,5 @@
 /** Turns a plan for a final challenge into scripts, and its results into a score. */
+import { numeral } from "../../sim/text/plural.ts";
 import type { Micros } from "../../sim/time.ts";
 import type {
   FinalChallenge,
@@ -57,5 +58,7 @@ export function medalOf(scoring: Scoring, score: number): number {
 }
 
 export function formatScore({ prefix, suffix, decimals }: Scoring, score: number): string {
-  return `${prefix}${score.toFixed(decimals)}${suffix}`;
+  return (
+    prefix + score.toFixed(decimals).replace(/^\d+/, (whole) => numeral(Number(whole))) + suffix
+  );
 }

@@ -282,7 +282,7 @@ export function Receipt(props: PictureProps<Agency>) {
               {...look}
               x={width - 8}
               anchor="end"
-              text={`${sum < 0 ? "−" : ""}$${Math.abs(sum)}`}
+              text={`${sum < 0 ? "−" : ""}$${Math.abs(sum).toLocaleString("en-US")}`}
             />
           </g>
         );

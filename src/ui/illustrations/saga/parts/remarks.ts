@@ -35,12 +35,12 @@ export function remarkOf(
   if (agents[0]!.isCalledOff && !isWaiting)
     return paid === 0
       ? { text: "No trip, no bill.", hue: "blue", mood: "neutral" }
-      : { text: `$${paid}, no trip?!`, hue: "bad", mood: "sad" };
+      : { text: `$${paid.toLocaleString("en-US")}, no trip?!`, hue: "bad", mood: "sad" };
   if (stops.some(({ charges }) => charges > 1))
     return { text: "I wanted one!", hue: "bad", mood: "sad" };
   if (isAgentDown) return { text: "Hello? Anyone?", hue: "warning", mood: "worried" };
   if (!stops.some(({ refunds }) => refunds > 0)) return null;
   return paid > 0
-    ? { text: `And my $${paid}?`, hue: "warning", mood: "worried" }
+    ? { text: `And my $${paid.toLocaleString("en-US")}?`, hue: "warning", mood: "worried" }
     : { text: "No charge!", hue: "blue", mood: "neutral" };
 }

@@ -31,7 +31,9 @@ export function rippleOf(wiring: Wiring) {
 /** Returns what the traveler says about the outcome. */
 export function reactionTo({ owed, isInOrder, isTold }: ReturnType<typeof rippleOf>): string {
   if (owed > 0)
-    return isTold ? `No trip, and I\nstill pay $${owed}?!` : `I paid $${owed}.\nWhere’s my trip?`;
+    return isTold
+      ? `No trip, and I\nstill pay $${owed.toLocaleString("en-US")}?!`
+      : `I paid $${owed.toLocaleString("en-US")}.\nWhere’s my trip?`;
   if (!isInOrder) return "Refunded, but not\nin reverse order.";
   return isTold ? "No trip, no bill.\nGood to know!" : "I’m still packing!\nNo one told me.";
 }
