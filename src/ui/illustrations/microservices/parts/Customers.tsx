@@ -75,7 +75,13 @@ export function Outcome({ visit: { serial, isOrder, result }, isRoomy, isNewest 
         size={13}
         hue={hueAt(isOrder ? "pay" : "recs")}
       />
-      <Text x={x} y={8} text={word} size={isRoomy ? 15 : 13} hue={hue} />
+      <Text
+        x={x}
+        y={8}
+        text={result === "unknown" && isRoomy ? "timed out" : word}
+        size={isRoomy ? 15 : 13}
+        hue={hue}
+      />
     </>
   );
 }
@@ -132,7 +138,16 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
         />
       )}
       {visit && width > 100 && (
-        <Bubble y={5.7 * size} side="below" text={REMARKS[visit.result]} size={16} />
+        <Bubble
+          y={5.7 * size}
+          side="below"
+          text={
+            isForChild && isOrder && visit.result === "failed"
+              ? "I’m still\nhungry!"
+              : REMARKS[visit.result]
+          }
+          size={16}
+        />
       )}
       <Emblem name={emblem} y={0.7 * size} size={1.2 * size} />
       <Text y={1.8 * size} text={words} size={width > 100 ? 16 : 13} />
