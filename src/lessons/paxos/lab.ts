@@ -181,14 +181,15 @@ export const lab: LabGuide = {
       text: {
         five: "Click Owl to start a nap. Do the kids still get enough answers?",
         student:
-          "Click acceptor A to crash it, and press R to start new ballots. Do they still succeed?",
+          "Click acceptor A to crash it, and wait for the next ballot. Does it still succeed?",
       },
     },
     {
       done: "crash a2 then crash a3",
       text: {
         five: "Send Fox to bed too, and then Cat. How many cooks have to stay awake?",
-        student: "Crash B and then C, and press R after each crash. When do ballots start to fail?",
+        student:
+          "Crash B and then C, and wait for a ballot after each crash. When do ballots start to fail?",
       },
     },
     {
@@ -203,7 +204,7 @@ export const lab: LabGuide = {
       text: {
         five: "Turn off “go with the slates,” and wait. What ends up in the pot?",
         student:
-          "Turn off “adopt the highest accepted,” and press R a few times. Is there still only one chosen value?",
+          "Turn off “adopt the highest accepted,” and wait for Bob’s next ballot. Is there still only one chosen value?",
       },
     },
   ],
