@@ -75,3 +75,9 @@ test("the scoreboard counts the markers that arrived and the coins that were cau
   expect(tallyAt("marker-count", 2)).toMatchObject({ facts: { tally: { count: 6, goal: 6 } } });
   expect(tallyAt("coin-count", 2)).toMatchObject({ facts: { tally: { count: 10, goal: 20 } } });
 });
+
+test("hiding one payment misses the goal only in the round that asks for two", () => {
+  const run = play(scenario, "1-coins-vanish.txt", 1.9);
+  expect(figureOf(run, "hide-two")).toHaveProperty("facts.missedGoal", 20);
+  expect(figureOf(run, "town-then-cut")).not.toHaveProperty("facts.missedGoal");
+});

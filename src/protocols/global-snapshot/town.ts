@@ -62,6 +62,8 @@ export interface Town {
   readonly isFifo: boolean;
   /** The total of the previous snapshot, if it's complete and the latest one isn't. */
   readonly checkpoint: number | null;
+  /** The number of coins that the learner had to hide, if the audit missed some but not that many. */
+  readonly missedGoal?: number;
 }
 
 const MAX_BANKS = 3;
@@ -162,8 +164,15 @@ export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, wor
 export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
-export const townThenCut = diagramMetric("town-then-cut", (draw, world) => {
-  const { isComplete } = recordedTotal(world, latestNumber(world));
-  const picture = pictureOf(draw, world, isComplete ? "close-up" : "town");
-  return picture && { ...picture, title: "Which payments miss the photos?" };
-});
+const hidingMetric = (id: string, goal: number) =>
+  diagramMetric(id, (draw, world) => {
+    const { isComplete } = recordedTotal(world, latestNumber(world));
+    const picture = pictureOf(draw, world, isComplete ? "close-up" : "town");
+    if (!picture) return null;
+    const { money, total } = picture.facts.audit;
+    const hidden = money - (total ?? money);
+    const facts = { ...picture.facts, ...(hidden > 0 && hidden < goal && { missedGoal: goal }) };
+    return { ...picture, title: "Which payments miss the photos?", facts };
+  });
+export const townThenCut = hidingMetric("town-then-cut", 10);
+export const hideTwo = hidingMetric("hide-two", 20);

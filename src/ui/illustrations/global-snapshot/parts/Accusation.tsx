@@ -10,6 +10,7 @@ const OUTCOMES = {
   high: { lines: ["Forger!", "What?!"], moods: ["worried", "sad"], hue: "bad" },
   caught: { lines: ["Gotcha!", "My hero!"], moods: ["happy", "happy"], hue: "good" },
   right: { lines: ["No theft!", "Phew!"], moods: ["happy", "happy"], hue: "good" },
+  petty: { lines: ["Pocket change.", "Phew!"], moods: ["happy", "happy"], hue: "gray" },
   impossible: { lines: ["Impossible!", "Time travel?"], moods: ["worried", "worried"], hue: "bad" },
   possible: { lines: ["That works.", "Phew!"], moods: ["happy", "happy"], hue: "good" },
   suspicious: { lines: ["Hmm…", "Oops."], moods: ["worried", "worried"], hue: "warning" },

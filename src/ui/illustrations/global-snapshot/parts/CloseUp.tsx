@@ -87,6 +87,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
     ? "Two errors cancel out!"
     : `Goal: ${facts.audit.money}, but inconsistent`;
   const isAboutCut = isMovable && !isHeist;
+  const shrug = facts.missedGoal ? "petty" : undefined;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
@@ -137,7 +138,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
           at={[width / 2, bottom + 43]}
           reach={312}
           isLow
-          reaction={isAboutCut ? (isBroken ? "impossible" : "possible") : undefined}
+          reaction={isAboutCut ? (isBroken ? "impossible" : "possible") : shrug}
         />
       )}
       <At x={width / 2} y={bottom + 32 * zoom}>

@@ -25,7 +25,7 @@ interface SumProps {
 }
 
 /** Adds up the audit, and says whether the total is right. */
-export function Sum({ facts: { audit, banks }, size, isInline = false }: SumProps) {
+export function Sum({ facts: { audit, banks, missedGoal }, size, isInline = false }: SumProps) {
   const { balances, caught, total, money } = audit;
   // Without a term for the channels that are still being recorded, the balances would look like the whole sum.
   const isPending =
@@ -40,11 +40,12 @@ export function Sum({ facts: { audit, banks }, size, isInline = false }: SumProp
   const extra = (total ?? money) - money;
   // In the final challenge, the learner is the one hiding coins, so a right total is a loss.
   const [right, wrong] = isChallenge ? (["bad", "purple"] as const) : (["good", "bad"] as const);
-  const hue = total === null ? "purple" : extra === 0 ? right : wrong;
+  const hue = total === null ? "purple" : extra === 0 || missedGoal ? right : wrong;
   const [missing, surplus] =
     Math.abs(extra) === 1 ? ["is missing", "too many"] : ["coins are missing", "coins too many"];
   const error = `${Math.abs(extra)} ${extra < 0 ? missing : surplus}!`;
-  const loot = extra === 0 ? "You hid nothing." : `You hid ${-extra} coins.`;
+  const amount = missedGoal ? `only ${-extra} of ${missedGoal}` : -extra;
+  const loot = extra === 0 ? "You hid nothing." : `You hid ${amount} coins.`;
   const result = isChallenge ? loot : extra === 0 ? "All there!" : error;
   const verdict = total === null ? `should be ${money}` : result;
   return (
