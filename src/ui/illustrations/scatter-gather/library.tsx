@@ -32,6 +32,7 @@ import { Books } from "./parts/Books.tsx";
 import { Board, Screen, Tally } from "./parts/Desk.tsx";
 import { Forecast } from "./parts/Forecast.tsx";
 import { Hedge } from "./parts/Hedge.tsx";
+import { setbackOf } from "./parts/outcomes.ts";
 import {
   Bookcase,
   LATE,
@@ -379,18 +380,22 @@ function Librarian({
   time,
   size,
   mindsWaste,
+  hasFailed = false,
 }: {
   readonly facts: Library;
   readonly time: number;
   readonly size: number;
   /** Whether the picture shows the wasted hedges, so that the root can regret them. */
   readonly mindsWaste: boolean;
+  /** Whether the search lost the final challenge. */
+  readonly hasFailed?: boolean;
 }) {
   const { began, ended, deadline, waits } = facts;
   const { you, nodeOf } = useEnvironment();
   const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
   const isWorried =
+    hasFailed ||
     (ended === null && elapsed > 250_000) ||
     waits.some((wait) => wait.isCountedTwice || (mindsWaste && wasHedgedNeedlessly(wait, facts)));
   const isContent =
@@ -468,8 +473,11 @@ function Picture(props: PictureProps<Library>) {
   const desk: Point = [isWide ? 346 : 160, floor];
   const alice = isWide ? { x: 50, y: 92, size: 100 } : { x: 36, y: 120, size: 54 };
 
-  const { nodeOf, actionOn, isPlanning, isLab } = useEnvironment();
-  const remark = isWide && isTall && !isLab && remarkOf(facts);
+  const { nodeOf, actionOn, isPlanning, isLab, isChallenge } = useEnvironment();
+  const statuses = facts.leaves.map(({ id }) => nodeOf(id)?.status ?? "up");
+  const setback = isChallenge && facts.waited !== null ? setbackOf(facts, statuses) : null;
+  const remark = isWide && isTall && !isLab && (setback?.remark ?? remarkOf(facts));
+  const mood = setback?.mood ?? moodOf(facts, time);
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
   const [inset, shelf] = isWide ? [42, 196] : [33, 182];
@@ -512,7 +520,7 @@ function Picture(props: PictureProps<Library>) {
         width={0.84 * alice.size}
         height={alice.size}
       >
-        <Person id="c1" {...alice} mood={status === "up" ? moodOf(facts, time) : "asleep"} />
+        <Person id="c1" {...alice} mood={status === "up" ? mood : "asleep"} />
         {status === "crashed" && (
           <Mark kind="cross" x={alice.x - 0.3 * alice.size} y={alice.y - 0.3 * alice.size} />
         )}
@@ -537,7 +545,13 @@ function Picture(props: PictureProps<Library>) {
         )}
       </At>
       <At x={desk[0]} y={desk[1]}>
-        <Librarian facts={facts} time={time} size={isWide ? 96 : 60} mindsWaste={isTall} />
+        <Librarian
+          facts={facts}
+          time={time}
+          size={isWide ? 96 : 60}
+          mindsWaste={isTall}
+          hasFailed={setback !== null}
+        />
       </At>
       {isTall && <Leaves {...props} desk={desk} />}
       <Place label={MERGE} emblem="outbox-tray" at={[width - 2.9 * inset, shelf]} isWide={isWide} />

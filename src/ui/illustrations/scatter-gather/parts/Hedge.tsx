@@ -1,5 +1,6 @@
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
 import { along, Arrow, Chip, useEnvironment, type Point } from "../../kit/index.ts";
+import { outcomeOf } from "./outcomes.ts";
 import { shardHue, wasHedged, wasHedgedNeedlessly } from "./props.tsx";
 
 interface Props {
@@ -15,7 +16,7 @@ interface Props {
 /** Draws the hedge that a leaf got for its neighbor's shard, if any, and what came of it. */
 export function Hedge({ facts, index, ends, isWide, isHidden }: Props) {
   const { leaves, waits, hedged } = facts;
-  const { nodeOf, isForChild, isChallenge } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge = false } = useEnvironment();
   const isDown = nodeOf(leaves[index]!.id)?.status === "crashed";
   const wait = waits.at(index - 1);
   if (!wait || !wasHedged(wait, hedged)) return null;
@@ -26,20 +27,7 @@ export function Hedge({ facts, index, ends, isWide, isHidden }: Props) {
   const isLost = isDown && !isHidden && !hasWon;
   // A lost hedge doesn't matter if the first replica was on time.
   if (isLost && wasHedgedNeedlessly(wait, facts)) return null;
-  // The final challenge drops no messages, so a hedge that is still out at the reply missed the deadline.
-  const unanswered =
-    isChallenge && facts.ended !== null
-      ? ([isWide ? "too late" : "late", "bad"] as const)
-      : (["sent", "gray"] as const);
-  const [outcome, hue] = isCountedTwice
-    ? (["twice", "bad"] as const)
-    : hasWon
-      ? (["won", "good"] as const)
-      : isLost
-        ? (["failed", "bad"] as const)
-        : answered === null
-          ? unanswered
-          : (["wasted", "warning"] as const);
+  const [outcome, hue] = outcomeOf(wait, facts, { isLost, isChallenge, isWide });
   const text = isWide
     ? `Shard ${shard}\n${isCountedTwice ? "counted" : "hedge"} ${outcome}`
     : outcome;

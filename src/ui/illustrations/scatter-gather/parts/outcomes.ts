@@ -1,0 +1,30 @@
+/** What came of a search's hedges. */
+import type { Library, Wait } from "../../../../protocols/scatter-gather/library.ts";
+import { wasHedged } from "./props.tsx";
+
+/** Returns a hedge's label and its color. `isLost` means that it went to a crashed leaf. */
+export function outcomeOf(
+  { answered, original, isCountedTwice }: Wait,
+  { ended }: Library,
+  { isLost, isChallenge, isWide }: Readonly<Record<"isLost" | "isChallenge" | "isWide", boolean>>,
+) {
+  if (isCountedTwice) return ["twice", "bad"] as const;
+  if (answered !== null && answered !== original) return ["won", "good"] as const;
+  if (isLost) return ["failed", "bad"] as const;
+  if (answered !== null) return ["wasted", "warning"] as const;
+  // The final challenge drops no messages, so a hedge that is still out at the reply missed the deadline.
+  return isChallenge && ended !== null
+    ? ([isWide ? "too late" : "late", "bad"] as const)
+    : (["sent", "gray"] as const);
+}
+
+/** Returns how Alice takes a search that loses the final challenge, given the status of each leaf. */
+export function setbackOf({ waits, hedged, ended }: Library, statuses: readonly string[]) {
+  if (ended === null || statuses.includes("crashed")) return null;
+  const missing = waits.find(({ answered }) => answered === null);
+  if (missing) return { mood: "sad", remark: `Where are shard\n${missing.shard}’s cats?` } as const;
+  const hedges = waits.filter((wait) => wasHedged(wait, hedged)).length;
+  return hedges > 1 && statuses.every((status) => status === "up")
+    ? ({ mood: "worried", remark: `${hedges} extra queries?\nWhat a waste!` } as const)
+    : null;
+}
