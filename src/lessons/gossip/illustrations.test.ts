@@ -86,3 +86,20 @@ test("only a boost in round 6 gets everyone in before the doors close", () => {
   });
   expect(winners).toEqual([6]);
 });
+
+test.each([
+  ["push", 5, { sent: 230, budget: 150 }],
+  ["pull", 5, { sent: 240, budget: 150 }],
+  ["pull", 1, undefined],
+])(
+  "the final's budget counts every message of a second half of %s with fan-out %d",
+  (mode, fanOut, overrun) => {
+    const plan = `at 1.4s set mode push; at 1.4s set fan-out 5; at 2.46s set mode ${mode}; at 2.46s set fan-out ${fanOut}`;
+    const run = play(
+      scenario,
+      `seed 7; set members 20; set k never; rule anti-entropy off; ${plan}`,
+      3.46,
+    );
+    expect((figureOf(run, "budget") as Illustration<Crowd>).facts.overrun).toEqual(overrun);
+  },
+);

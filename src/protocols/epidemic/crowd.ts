@@ -40,6 +40,8 @@ export interface Audience {
   readonly newest: Micros | null;
   /** Whether it's too late to hear: a deadline has passed, or the rumor is dead and anti-entropy is off. */
   readonly isOver: boolean;
+  /** The messages that were sent and the most that were allowed, once the fans have sent too many. */
+  readonly overrun?: { readonly sent: number; readonly budget: number };
 }
 
 /** A message that has ended. */
@@ -184,6 +186,28 @@ const lastCall: VisualMetric<readonly Call[]> = {
         facts: { ...figure.facts, isOver: world.time >= LAST_CALL },
       }
     );
+  },
+};
+
+/** The most messages that the first night of the final challenge allows. */
+const BUDGET = 150;
+
+const budget: VisualMetric<{ readonly calls: readonly Call[]; readonly sent: number }> = {
+  id: "budget",
+  start: () => ({ calls: [], sent: 0 }),
+  observe: ({ calls, sent }, step, world) => ({
+    calls: recorder.observe(calls, step, world),
+    sent: sent + step.events.filter(({ type }) => type === "send").length,
+  }),
+  read: () => [],
+  figure({ calls, sent }, world): Illustration<Crowd> | null {
+    const figure = crowdMetric("crowd", "round").figure?.(
+      calls,
+      world,
+    ) as Illustration<Crowd> | null;
+    return figure && sent > BUDGET
+      ? { ...figure, facts: { ...figure.facts, overrun: { sent, budget: BUDGET } } }
+      : figure;
   },
 };
 
@@ -380,6 +404,7 @@ export const illustrations = [
     roundsMetric("tail", () => ({})),
   ),
   lastCall,
+  budget,
   doubling,
   venues,
   bill,

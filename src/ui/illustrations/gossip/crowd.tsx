@@ -195,7 +195,7 @@ function Messages(props: Props) {
   const isDecided = flying.length === 0 && (isComplete || facts.winner !== null);
   const isStageClear = facts.isOver || !dialFor(BOOST);
   const isEnded = isIdle || isDecided || (facts.isOver && flying.length === 0);
-  if (isEnded && !isFew && isStageClear) return <Turnout {...props} />;
+  if (isEnded && !isFew && isStageClear && !facts.overrun) return <Turnout {...props} />;
   const font = isWide ? 17 : 13;
   const peers = facts.fans.length - 1;
   return (
@@ -237,16 +237,26 @@ function Messages(props: Props) {
           </g>
         );
       })}
+      {facts.overrun && (
+        <Chip
+          x={cx}
+          y={cy}
+          text={`Over budget!\n${facts.overrun.sent} messages, limit ${facts.overrun.budget}`}
+          hue="bad"
+          look="solid"
+          size={isWide ? 22 : 14}
+        />
+      )}
       {hasCount && !isComplete && (
         <Chip
           x={cx}
-          y={dialFor(BOOST) ? cy - 24 : cy}
+          y={facts.overrun ? cy + 3.2 * font : dialFor(BOOST) ? cy - 24 : cy}
           text={`${wasted} of ${calls.length} messages wasted`}
           width={isWide ? 240 : 184}
           size={font}
         />
       )}
-      {asked === peers && calls.length === peers && (
+      {!facts.overrun && asked === peers && calls.length === peers && (
         <Chip
           x={cx + 40}
           y={cy - 40}

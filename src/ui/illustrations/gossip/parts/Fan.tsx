@@ -24,8 +24,9 @@ const LOOKS = [0, 1, 2, 3, 4, 5, 6, 7, 4, 3, 0, 5, 6, 2, 4, 3, 2, 7, 0, 1];
 
 export const lookFor = (id: string): number => LOOKS[(Number(id.slice(1)) - 1) % LOOKS.length] ?? 0;
 
-export function moodFor({ news, state }: Fan, { fans, newest, isOver }: Audience): Mood {
+export function moodFor({ news, state }: Fan, { fans, newest, isOver, overrun }: Audience): Mood {
   if (state === "down") return "asleep";
+  if (overrun) return "worried";
   if (news && news.written === newest) return "happy";
   if (isOver) return "sad";
   // Fans without news start to worry once they are in the minority.
