@@ -28,7 +28,7 @@ import { Delays } from "./parts/Delays.tsx";
 import { layoutFor, WIDE, type Layout } from "./parts/layout.ts";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
 import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Tent } from "./parts/Places.tsx";
-import { doCoinsMatch, hasGoneWrong, remarkOn } from "./parts/remarks.ts";
+import { backersOf, doCoinsMatch, hasGoneWrong, remarkOn } from "./parts/remarks.ts";
 import { SNOW, Snowman } from "./parts/Snowman.tsx";
 import { Deliveries, Texts } from "./parts/Texts.tsx";
 
@@ -204,7 +204,7 @@ function areaOf({ hikers, phones, person, row }: Layout, i: number, hasPhone: bo
 function Picture(given: PictureProps<Mountain>) {
   const picture = { ...given, deciding: given.deciding ?? given.facts.viewer ?? null };
   const { facts, width, height, deciding } = picture;
-  const { nodeOf, you, isLab, isPlanning, actionOn } = useEnvironment();
+  const { nodeOf, you, isLab, isChallenge, isPlanning, actionOn } = useEnvironment();
   const layout = layoutFor(width, height);
   const { person, phones, imp, props } = layout;
   const hasWalked = ({ hasArrived }: Hiker): boolean =>
@@ -315,17 +315,29 @@ function Picture(given: PictureProps<Mountain>) {
           !isHidden &&
           !hasWalked(hiker) &&
           nodeOf(id)?.status === "up";
+        // In the final challenge, a hiker leaves behind the phone with the proposals that beat the learner.
+        const backers = isChallenge && hasWalked(hiker) ? backersOf(hiker) : 0;
         return (
           <g key={id}>
+            {backers > 1 && (
+              <Chip
+                x={layout.hikers[i]![0]}
+                y={layout.hikers[i]![1] + (layout === WIDE ? 42 : 36)}
+                text={`${backers} for${layout === WIDE ? " " : "\n"}${nameOf(hiker.value)}`}
+                hue={hueFor(hiker.value)}
+                look="solid"
+                size={layout === WIDE ? 16 : 13}
+              />
+            )}
             {hasWalked(hiker) && (
               <At x={layout.hikers[i]![0]} y={layout.hikers[i]![1]} scale={props}>
                 <Tent />
               </At>
             )}
-            {phone && !hasWalked(hiker) && (
+            {phone && (!hasWalked(hiker) || backers > 1) && (
               <At x={phone[0]} y={phone[1]}>
                 <Phone
-                  hiker={hiker}
+                  hiker={backers > 1 ? { ...hiker, step: "proposing" } : hiker}
                   senders={facts.hikers.map((one) => one.id)}
                   row={layout.row}
                   isHidden={isHidden}

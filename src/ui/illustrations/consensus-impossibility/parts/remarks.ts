@@ -1,4 +1,8 @@
-import type { Mountain } from "../../../../protocols/consensus-impossibility/mountain.ts";
+import type { Hiker, Mountain } from "../../../../protocols/consensus-impossibility/mountain.ts";
+
+/** Counts the proposals that a hiker who has decided received for that decision. */
+export const backersOf = ({ heard, value }: Hiker): number =>
+  Object.values(heard).filter((proposal) => proposal === value).length;
 
 /** Tells whether all the coins have just landed on the same place, which beats the scheduler. */
 export const doCoinsMatch = ({ hikers }: Mountain): boolean =>
