@@ -87,7 +87,9 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isPlain = isRush(facts);
   const entries = shelf.entries.filter(({ offset }) => !isPlain || offset >= flags[0]!.offset - 1);
   const isWide = width > 500;
-  const { isForChild, isPlanning = false, you } = useEnvironment();
+  const { isForChild, isChallenge, isPlanning = false, you } = useEnvironment();
+  // The final challenge asks for an empty backlog.
+  const tolerated = isChallenge ? 0 : 5;
   // The first scene comes before logs and flags, and the second comes before partitions.
   const isBare = focus === "fan-out";
   const name = focus === null && shelves.length === 1 && !isForChild ? "Log" : `P${partition}`;
@@ -372,7 +374,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
               x={end / 2 - 3}
               y={(isWide ? 18 : 14) - floor}
               text={`Lag: ${lag}`}
-              hue={lag > 5 || isPlain ? "warning" : "good"}
+              hue={lag > tolerated || isPlain ? "warning" : "good"}
               look="solid"
               size={size}
             />
