@@ -54,3 +54,11 @@ test("the picture knows whether spares count", () => {
   expect(figure("store", "7-stand-ins", 1)).toHaveProperty("facts.isSloppy", true);
   expect(figure("store", "2-overlap", 1)).toHaveProperty("facts.isSloppy", false);
 });
+
+test("the holiday rush’s picture has the round trip from the first replica to each of the others", () => {
+  const script = "set n 3; set workload off; latency n1-n2 50ms; latency n1-n3 150ms";
+  expect(figureOf(play(scenario, script, 1), "distant-store")).toHaveProperty("facts.trips", [
+    { id: "n2", time: 100_000 },
+    { id: "n3", time: 300_000 },
+  ]);
+});

@@ -4,6 +4,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  meanDelay,
   ruleOn,
   type Illustration,
   type Micros,
@@ -64,6 +65,8 @@ export interface Store {
   readonly isSloppy?: boolean;
   /** Set when a beat isn't about overlap, so that the picture doesn't point it out. */
   readonly isPlain?: boolean;
+  /** The round trip from the first replica to each of the others, if the learner plans around them. */
+  readonly trips?: readonly { readonly id: NodeId; readonly time: Micros }[];
   /** Set in the lab, whose picture has every server and no street. */
   readonly lab?: { readonly isSloppy: boolean };
 }
@@ -192,6 +195,20 @@ const plainStore: typeof store = {
   },
 };
 
+const distantStore: typeof store = {
+  ...store,
+  id: "distant-store",
+  figure(rounds, world): Illustration<Store> {
+    const picture = storeWith("c1", "c2")(rounds, world);
+    const [first, ...others] = homeIn(world, "x");
+    const trips = others.map((id) => ({
+      id,
+      time: meanDelay(world, first!, id) + meanDelay(world, id, first!),
+    }));
+    return { ...picture, facts: { ...picture.facts, trips } };
+  },
+};
+
 const writeBack = figureMetric("write-back", (): Illustration<null> => ({
   type: "illustration",
   name: "quorum/write-back",
@@ -233,4 +250,12 @@ const timestamps = defineMetric<readonly Stamped[]>({
   }),
 });
 
-export const pictures = [store, plainStore, storeWithCarol, writeBack, versions, timestamps];
+export const pictures = [
+  store,
+  plainStore,
+  distantStore,
+  storeWithCarol,
+  writeBack,
+  versions,
+  timestamps,
+];

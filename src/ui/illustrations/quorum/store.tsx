@@ -23,6 +23,7 @@ import { Mail } from "./parts/Mail.tsx";
 import { Pairs } from "./parts/Pairs.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
 import { Street } from "./parts/Street.tsx";
+import { Trips } from "./parts/Trips.tsx";
 
 interface ReplicaProps {
   readonly copy: Copy;
@@ -256,6 +257,7 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           }
         />
       ))}
+      {isPlanning && <Trips facts={facts} layout={layout} />}
       <Quorums rounds={rounds} layout={layout} isRace={isRace} />
       <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
       {hasPairs && (
