@@ -116,9 +116,9 @@ export const lab: LabGuide = {
     {
       done: "heal then rule wait-when-prepared off then cut",
       text: {
-        five: "Use “Heal all,” and turn off “keep your promise.” Then cut a shop’s line right after it promises. Do all the shops do the same thing?",
+        five: "Use “Heal all,” and turn off “keep your promise.” Pause while Penny is saying, “It’s on!” Then cut one shop’s line, and play. Do all the shops do the same thing?",
         student:
-          "Use “Heal all,” and turn off “wait when prepared.” Then cut a participant’s link just after its vote arrives. Do all three still agree?",
+          "Use “Heal all,” and turn off “wait when prepared.” Pause while a commit is in flight, cut its link, and play. Do all three still agree?",
       },
     },
   ],
