@@ -121,9 +121,9 @@ export const lab: LabGuide = {
     {
       done: "restart then partition",
       text: {
-        five: "Use “Heal all.” During Penny’s second call, draw a wall around the bakery and the band. Do all the shops do the same thing?",
+        five: "Use “Heal all.” Pause during Penny’s second call, draw a wall around the bakery and the band, and play. Do all the shops do the same thing?",
         student:
-          "Use “Heal all,” then separate the bakery and the band from the rest just after the votes arrive. Do both sides agree?",
+          "Use “Heal all,” and pause while the pre-commits are in flight. Separate the bakery and the band from the rest, and play. Do both sides agree?",
       },
     },
     {
