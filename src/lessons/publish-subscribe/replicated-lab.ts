@@ -103,7 +103,7 @@ export const replicatedLab: LabGuide = {
     {
       done: "set acks leader",
       text: {
-        five: "Stop waiting for the copies. Can Mia order toys now?",
+        five: "Switch to “Just one book.” Can Mia order toys now?",
         student:
           "Switch to “Only the leader.” How many copies does an acknowledged order have now?",
       },

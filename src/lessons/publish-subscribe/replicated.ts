@@ -8,12 +8,16 @@ import { replication } from "../../protocols/in-sync-replicas/metrics.ts";
 import { readerNode } from "../../protocols/in-sync-replicas/reader.ts";
 import { replicaNode } from "../../protocols/in-sync-replicas/replica.ts";
 import { legend, renderers } from "../../protocols/in-sync-replicas/view.ts";
+import { BROKER } from "../../protocols/publish-subscribe/messages.ts";
 import { shopOf } from "./producer.ts";
 import { replicatedLab } from "./replicated-lab.ts";
 import { childNames, names } from "./text.ts";
 
 const ITEMS = ["Book", "Bike", "Kite", "Drum", "Lamp", "Tent", "Ball"];
 const latency = uniformMs(80, 120);
+
+// The lab hides suggestions that name a missing node, and “Broker 1” contains the single broker's name.
+const sharedNames = Object.fromEntries(Object.entries(names).filter(([id]) => id !== BROKER));
 
 export const replicated: LessonVariant = {
   nodes: [
@@ -30,7 +34,7 @@ export const replicated: LessonVariant = {
   renderers,
   legend,
   keys: ITEMS,
-  names: { ...names, shop: "Maya", c1: "Warehouse" },
+  names: { ...sharedNames, shop: "Maya", c1: "Warehouse" },
   childNames: { ...childNames, shop: "Mia" },
   childFaces: { girl: ["Mia"] },
   lab: replicatedLab,
