@@ -145,7 +145,7 @@ export const logEvents = {
   }),
   "went-back": (n, { from, before, ...write }: Replacement) => ({
     eli5: `An old note from ${from} shows up late, and ${n} changes ${formatValue(before)} back to ${formatValue(write.value)}.`,
-    expert: `${n} replaces ${formatValue(before)} with the older ${format(write)} from ${from}, because the weak database keeps the last arrival.`,
+    expert: `${n} replaces ${formatValue(before)} with an older write from ${from}, ${format(write)}, because the weak database keeps the last arrival.`,
     source: LAST_WINS,
     weight: "turn",
   }),
