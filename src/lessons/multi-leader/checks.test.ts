@@ -66,3 +66,13 @@ test("a write that last write wins discards is reported for a few seconds", () =
   };
   expect([discarded("lww", 3), discarded("lww", 8), discarded("merge", 3)]).toEqual([2, 0, 0]);
 });
+
+test("a merged read isn’t marked as wrong if the removal hasn’t reached its leader", () => {
+  const script = [
+    "set workload off; set leaders 2; set resolution merge",
+    "at 1s client c1 write x Oslo; at 1s client c2 write x Rome",
+    "at 4s cut n1-n2; at 4s client c1 write x Lima; at 5s client c2 read x",
+  ].join("; ");
+  const run = play(scenario, script, 6);
+  expect(run.events(1, run.trace.last).filter(({ type }) => type === "remark")).toEqual([]);
+});
