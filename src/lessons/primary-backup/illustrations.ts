@@ -167,6 +167,12 @@ const RULES: Readonly<Record<string, string>> = {
   "semi-synchronous": "Semi-synchronous: wait for one backup",
   synchronous: "Synchronous: wait for both backups",
 };
+/** The titles of the split-brain lesson's picture, which has its own title in the child's story. */
+const SIDES_RULES: Readonly<Record<string, string>> = {
+  asynchronous: "Async mode: reply right away",
+  "semi-synchronous": "Semi-sync mode: wait for one backup",
+  synchronous: "Sync mode: wait for both backups",
+};
 const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
 
 /** Changes the record of pings, unless the operator has given up on the first primary. */
@@ -272,7 +278,9 @@ function albumsOf(
       return {
         type: "illustration",
         ...(hasSides ? { name: "split-brain/sides" } : { name: "primary-backup/albums" }),
-        title: isLab ? "Each log’s latest three writes" : RULES[modeOf(world)]!,
+        title: isLab
+          ? "Each log’s latest three writes"
+          : (hasSides ? SIDES_RULES : RULES)[modeOf(world)]!,
         facts: {
           albums,
           screens: story.screens,

@@ -193,6 +193,7 @@ export const scenario = lesson({
     "Asynchronous: reply right away": "The keeper doesn’t wait",
     "Semi-synchronous: wait for one backup": "The keeper waits for one helper",
     "Synchronous: wait for both backups": "The keeper waits for both helpers",
+    "Async mode: reply right away": "Who’s in charge of the album?",
     "Each log’s latest three writes": "The newest three photos in each album",
     "holding its reply": "waiting",
     "reply held": "waiting",
