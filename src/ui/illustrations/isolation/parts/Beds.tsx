@@ -19,6 +19,15 @@ import { Patient, patientIn } from "./Patient.tsx";
 /** Pillows and bowls stay pale in the dark theme. */
 const WHITE = `light-dark(${SURFACE}, ${EDGE})`;
 
+/** The dog looks the same in both themes. */
+const DOG = {
+  coat: "#e3b778",
+  ears: "#8a5a3c",
+  muzzle: "#fbf1dc",
+  tongue: "#e8607a",
+  ink: "#33261c",
+};
+
 const MAX_BEDS = 9;
 
 /** Returns the most room that a bed gets in a picture of this width. */
@@ -129,6 +138,41 @@ function Treat({ size }: { readonly size: number }) {
   );
 }
 
+/** Draws the dog's face. When he's sad, his ears droop and he cries. */
+function DogFace({ size, isSad }: { readonly size: number; readonly isSad: boolean }) {
+  return (
+    <At scale={size / 48}>
+      <g strokeWidth={1.6} strokeLinecap="round" strokeLinejoin="round" style={{ stroke: DOG.ink }}>
+        <circle r={20} style={{ fill: DOG.coat, stroke: EDGE }} />
+        <ellipse cy={10} rx={11} ry={9} stroke="none" fill={DOG.muzzle} />
+        <ellipse cy={4} rx={3.4} ry={2.2} fill={DOG.ink} />
+        {[-1, 1].map((side) => (
+          <g key={side} transform={`scale(${side} 1)`}>
+            <path
+              d={
+                isSad ? "M13 -16 Q25 -12 24 12 Q17 18 16 2 Z" : "M9 -19 Q27 -23 26 0 Q19 5 15 -7 Z"
+              }
+              style={{ fill: DOG.ears, stroke: EDGE }}
+            />
+            <circle cx={8} cy={-4} r={2} fill={DOG.ink} />
+            {isSad && <path d="M4 -12 L12 -8.5" />}
+          </g>
+        ))}
+        {isSad ? (
+          <path
+            d="M-11 -1 q-5 8 0 8 q5 0 0 -8 Z"
+            strokeWidth={0.8}
+            style={{ fill: SCENERY.water }}
+          />
+        ) : (
+          <path d="M-3 13 v3 a3 3 0 0 0 6 0 v-3" strokeWidth={1} fill={DOG.tongue} />
+        )}
+        <path d={isSad ? "M-6 15 Q0 8 6 15" : "M-7 9.5 Q0 16 7 9.5"} fill="none" />
+      </g>
+    </At>
+  );
+}
+
 /** Draws the dog with the treats that he has really had. A ring marks each one that the list has wrong. */
 function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
   const count = Number(facts.rows["patients"]);
@@ -136,7 +180,7 @@ function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
   const treats = facts.table === "count" && !isAlone ? latestOf(facts) : [];
   return (
     <At x={-0.35 * step * treats.length}>
-      <Emblem name="dog-face" size={0.85 * step} />
+      <DogFace size={0.85 * step} isSad={isAlone} />
       {isAlone && (
         <Text x={0.6 * step} anchor="start" text="Awoooo!" size={0.3 * step + 3} hue="bad" />
       )}
