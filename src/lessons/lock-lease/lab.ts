@@ -39,7 +39,7 @@ export const lab: LabGuide = {
       atLeast: 1,
       outcome: "degraded",
       headline: {
-        five: "It’s a sleeping child’s turn",
+        five: "Someone is asleep or frozen on their turn",
         student: "The lock’s holder isn’t running",
       },
     },
@@ -98,7 +98,7 @@ export const lab: LabGuide = {
     {
       metric: { id: "absent", atLeast: 1 },
       text: {
-        five: "Mom can’t see who’s asleep. She waits for her timer, and then she picks the next child.",
+        five: "Mom can’t see who’s asleep or frozen. She waits for her timer, and then she picks the next child.",
         student:
           "The service can’t tell a stopped holder from a slow one. Everyone else has to wait until the [lease](term:lease) expires.",
         expert:
@@ -146,7 +146,7 @@ export const lab: LabGuide = {
     {
       done: "pause then resume",
       text: {
-        five: "Right-click the child whose turn it is, and pause them. Resume later. Is it still their turn?",
+        five: "Right-click the child whose turn it is, and pause them so they freeze. Resume later. Is it still their turn?",
         student:
           "Right-click the lock holder and pause it until someone else has the lock. What does it do when you resume it?",
       },

@@ -158,7 +158,6 @@ export const scenario = lesson({
     crashed: "in bed",
     Lease: "Turn",
     lease: "turn",
-    frozen: "asleep",
     "same seat": "missed coin",
     "no checks": "trusts all",
     "Who thinks they hold the lock": "Who thinks it’s their turn",

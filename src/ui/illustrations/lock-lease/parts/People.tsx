@@ -187,9 +187,11 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
             ? "worried"
             : "neutral";
   const ticket = isForChild ? "coin added" : `seat ${seat}`;
+  // The story calls a pause a nap, but in the lab, a nap is a crash.
+  const isNap = isForChild && !facts.isLab;
   const state = {
     crashed: "crashed",
-    paused: "frozen",
+    paused: isNap ? "asleep" : "frozen",
     up:
       doing === "done"
         ? ticket
@@ -230,7 +232,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
         <Person id={id} size={size} mood={mood} />
       </At>
       {status === "paused" &&
-        (isForChild ? (
+        (isNap ? (
           <Emblem name="zzz" x={0.3 * size} y={-0.45 * size} size={0.4 * size} />
         ) : (
           <Ice size={size} />
