@@ -76,3 +76,12 @@ test.each([
 ])("in %s, it's %s that every server answers reads", (run, expected) => {
   expect(airportAt(run, 1.3).readsAnywhere).toBe(expected);
 });
+
+test("the lab marks a tail that the master replaced without its knowledge", () => {
+  const replacedAt = (seconds: number) => {
+    const run = play(scenario, "at 3s cut n3-master", seconds);
+    const { boards } = (figureOf(run, "lab-airport") as Illustration<Airport>).facts;
+    return boards.filter(({ isReplaced }) => isReplaced).map(({ id, role }) => [id, role]);
+  };
+  expect([4, 10].map(replacedAt)).toEqual([[], [["n3", "tail"]]]);
+});

@@ -94,6 +94,8 @@ export const scenario = lesson({
     ...serverNames("Owl Fox Bear Duck Frog Cat Deer Goat Mole Pig Hen Dog"),
     head: "first",
     tail: "last",
+    "old head": "was first",
+    "old tail": "was last",
     down: "asleep",
     removed: "skipped",
     joining: "copying",

@@ -48,6 +48,8 @@ export interface Board {
   readonly id: NodeId;
   /** The position that the server believes it has. */
   readonly role: string;
+  /** Whether the master has removed a server that hasn't found out. Only the lab shows this. */
+  readonly isReplaced: boolean;
   readonly isDown: boolean;
   readonly committed: Version | null;
   /** The lab also lists the writes to other keys, with the key in place of a gate. */
@@ -121,6 +123,7 @@ function boardOf(id: NodeId, world: World, isLab: boolean): Board {
       state === "joining" || (isLab && state === "paused")
         ? state
         : roleIn(server?.chain ?? chain, id),
+    isReplaced: isLab && !chain.includes(id) && node.stateName.startsWith("member"),
     isDown: server === null,
     committed: committedIn(replica),
     sent: replica.sent

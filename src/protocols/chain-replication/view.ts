@@ -172,6 +172,8 @@ export const createRenderers = (length: number) => ({
     view: (server, stateName) => ({
       ...serverDisk(server),
       ...statusOf(server, stateName),
+      // A tail without a lease may have been replaced.
+      ...(stateName === "member.tail" && server.lease === 0 && { role: "tail?" }),
       ring: "lease",
       ringSpan: LEASE,
     }),

@@ -34,6 +34,14 @@ interface DisplayProps {
   readonly children?: ReactNode;
 }
 
+/** The labels of a server that still believes it has a position in the chain. */
+const FORMER_ROLES: Readonly<Record<string, string>> = {
+  head: "old head",
+  middle: "removed",
+  tail: "old tail",
+  "both ends": "removed",
+};
+
 /** Draws a server as a departure board, with its committed gate above its Sent list. The origin is its top center. */
 export function Display({
   board,
@@ -46,7 +54,8 @@ export function Display({
   children,
 }: DisplayProps) {
   const { isForChild, you, isPlanning } = useEnvironment();
-  const { id, role, isDown, committed, sent } = board;
+  const { id, isDown, isReplaced, committed, sent } = board;
+  const role = (isReplaced && FORMER_ROLES[board.role]) || board.role;
   const [left, header, tray] = [-width / 2, height > 110 ? 28 : 20, height > 110 ? 36 : 24];
   const screen = height - header - tray;
   const isWide = width > 110;
@@ -54,7 +63,7 @@ export function Display({
   const longestRole = isPlanning ? 4 : 6;
   const hasVersions = isCraq && !isForChild;
   const hue =
-    isDown || role === "removed"
+    isDown || isReplaced || role === "removed"
       ? "gray"
       : role === "head"
         ? "orange"
