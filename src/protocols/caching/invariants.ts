@@ -50,9 +50,9 @@ const freshnessInvariant = (info: InvariantInfo, due: Deadline) =>
       return(writes, { node, id, time, data: result }, { settings }) {
         if (result.operation.f === "write")
           return withAcknowledgment(writes, result, time, settings);
-        const stale = missedWrite(writes, result, due, settings);
-        if (!stale) return writes;
-        const text = staleRead(node, stale.version, result.began, stale.missed);
+        const missed = missedWrite(writes, result, due, settings);
+        if (!missed) return writes;
+        const text = staleRead(node, result, missed);
         return violated({ ...text, nodes: [node], events: [id] });
       },
     },

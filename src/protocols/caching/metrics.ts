@@ -423,9 +423,9 @@ export const staleness = defineMetric<Staleness>({
     return(state, { node, id, time, data: result }, { settings }) {
       if (result.operation.f === "write")
         return { ...state, writes: withAcknowledgment(state.writes, result, time, settings) };
-      const stale = missedWrite(state.writes, result, onceAcknowledged, settings);
-      if (!stale) return state;
-      const text = staleRead(node, stale.version, result.began, stale.missed);
+      const missed = missedWrite(state.writes, result, onceAcknowledged, settings);
+      if (!missed) return state;
+      const text = staleRead(node, result, missed);
       return { ...state, annotation: { node, word: "stale", cause: id, ...text } };
     },
   },

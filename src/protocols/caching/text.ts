@@ -95,12 +95,11 @@ export const invariantInfo = {
 
 export const staleRead = (
   node: string,
-  read: number,
-  began: Micros,
-  missed: { readonly version: number; readonly committed: Micros },
+  { value, began }: { readonly value?: unknown; readonly began: Micros },
+  missed: { readonly value: unknown; readonly committed: Micros },
 ) => ({
   eli5: `${node} hears about the old lunch, even though lunch has already changed.`,
-  expert: `${node} reads version ${read} of the menu, but version ${missed.version} was committed at ${formatSeconds(missed.committed)}, before the read began at ${formatSeconds(began)}.`,
+  expert: `${node} reads ${formatValue(value)}, but ${missed.value === value ? "a newer menu" : formatValue(missed.value)} was committed at ${formatSeconds(missed.committed)}, before the read began at ${formatSeconds(began)}.`,
 });
 
 export const secondLoad = (first: string, since: Micros, second: string) => ({

@@ -70,17 +70,17 @@ export type Deadline = (write: Write, settings: Settings) => Micros;
 
 export const onceAcknowledged: Deadline = ({ returned }) => returned ?? Infinity;
 
-/** Returns the version that a read got and a newer write that it should have seen, or null if there is none. */
+/** Returns a newer write that a read should have seen, or null if there is none. */
 export function missedWrite(
   writes: readonly Write[],
   read: Result,
   due: Deadline,
   settings: Settings,
-): { readonly version: number; readonly missed: Write } | null {
+): Write | null {
   const version = versionOf(writes, read, settings);
   if (version === null) return null;
   const missed = writes.find(
     (write) => write.version > version && due(write, settings) < read.began,
   );
-  return missed ? { version, missed } : null;
+  return missed ?? null;
 }
