@@ -164,7 +164,7 @@ function Seat({ fill }: { readonly fill: string }) {
 
 /** Draws a seating chart with names, for the lab's passengers, who have no faces. It's placed like a `Cabin`. */
 export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
-  const { measure } = useEnvironment();
+  const { measure, isForChild } = useEnvironment();
   const hasSeats = width > 100;
   const left = hasSeats ? 33 : 4;
   const fit = (text: string): string =>
@@ -177,8 +177,12 @@ export function SeatList({ chart, width, height }: Size & Pick<Desk, "chart">) {
         return (
           <At key={seat} y={(i - 0.5) * 0.44 * height}>
             {hasSeats && (
-              <At x={17} scale={0.52}>
-                <Seat fill={passenger === null ? SURFACE : color(hue)} />
+              <At x={17} scale={isForChild ? 0.45 : 0.52}>
+                {isForChild ? (
+                  <Ride isPony={i === 0} />
+                ) : (
+                  <Seat fill={passenger === null ? SURFACE : color(hue)} />
+                )}
               </At>
             )}
             <Text
