@@ -41,6 +41,11 @@ test("crash, cut, partition, switch the mode, and switch the level, without scro
   expect(await page.locator("main").evaluate((main) => main.scrollTop)).toBe(0);
 });
 
+test("a suggestion asks for a tap instead of a click", async ({ page }) => {
+  await page.evaluate(() => void (location.hash = "#/pbft/lab"));
+  await expect(page.getByRole("region", { name: "Try this" })).toContainText("Tap the primary");
+});
+
 test("a long press opens the menu without crashing the node", async ({ page }) => {
   const touchPoints = [await lab.centerOf(lab.node("n1"))];
   await session.send("Input.dispatchTouchEvent", { type: "touchStart", touchPoints });
