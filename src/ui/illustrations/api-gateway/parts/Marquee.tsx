@@ -26,7 +26,7 @@ function titleFor(
 
 /** Draws the sign, which hangs from the origin. */
 export function Marquee({ facts }: { readonly facts: Theater }) {
-  const { isChallenge } = useEnvironment();
+  const { isChallenge = false } = useEnvironment();
   return (
     <>
       <g strokeWidth={1.5} style={{ stroke: EDGE }}>
