@@ -24,6 +24,12 @@ const [LIMIT, TIMEOUT] = [0.8, 1];
 const reachOf = (delay: number): number => 0.28 + 0.28 * delay;
 
 const CRASHED = { title: "Crashed: silent", reach: null, verdict: "It crashed.", isRight: true };
+const AT_LIMIT = {
+  title: "As slow as allowed",
+  reach: reachOf(LIMIT),
+  verdict: "Still in time!",
+  isRight: true,
+};
 const runningWith = (delay: number) => ({
   reach: reachOf(delay),
   ...(delay < TIMEOUT
@@ -41,7 +47,7 @@ function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>)
     <>
       <ExampleTag x={4} y={16} anchor="start" size={13} />
       {!isSynchronous && <Cheer when={dial.value > TIMEOUT} />}
-      {[CRASHED, runningWith(Math.min(dial.value, stops.at(-1)!))].map(
+      {[CRASHED, isSynchronous && dial.value >= LIMIT ? AT_LIMIT : runningWith(dial.value)].map(
         ({ title, reach, verdict, isRight }, i) => (
           <At key={i} y={34 + band * i}>
             <Backdrop width={width} height={band - 8} ground={ground} />

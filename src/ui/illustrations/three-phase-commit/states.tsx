@@ -107,8 +107,7 @@ function Picture(props: PictureProps<States>) {
           as={
             from === "committable" &&
             to === "aborted" &&
-            (isNarrow || !isTall) &&
-            "Dashed arrow: taken only after a failure"
+            "Dashed arrow: a shop was down while its peers aborted"
           }
         >
           <Arrow

@@ -3,7 +3,6 @@ import type { Street } from "../../../protocols/two-phase-commit/street.ts";
 import {
   Bubble,
   Chip,
-  Emblem,
   Handle,
   useEnvironment,
   type Drawing,
@@ -48,10 +47,10 @@ function Picture(props: PictureProps<Street>) {
   const { isPlanning, plan } = useEnvironment();
   // In final-challenge.md, option n of the second question cuts off the n shops on the right.
   const crackAt = (count: number): Point => [
-    Math.max(13, Math.min(props.width - 13, props.width * (1 - count / shops.length))),
-    top + 0.27 * shopHeight,
+    Math.max(18, Math.min(props.width - 18, props.width * (1 - count / shops.length))),
+    top - 22,
   ];
-  const [x, y] = crackAt(plan?.[1] ?? 0);
+  const [x] = crackAt(plan?.[1] ?? 0);
   const band = shops[2];
   const isSolo =
     !isLab &&
@@ -63,10 +62,9 @@ function Picture(props: PictureProps<Street>) {
   return (
     <>
       <streetDrawing.Picture {...props} messages={isSolo ? [] : messagesOf(props)} />
-      {isPlanning && !isNarrow && <Emblem name="scissors" x={x} y={y + 28} size={26} />}
       {isPlanning && !isNarrow && (
         <Chip
-          x={Math.max(76, Math.min(props.width - 76, x))}
+          x={x < 160 ? x + 80 : x - 80}
           y={top - 22}
           text={`Shops cut off: ${plan?.[1] ?? 0}`}
           hue="blue"
