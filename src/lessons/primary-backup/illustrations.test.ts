@@ -71,6 +71,12 @@ test("the albums stay closed to the operator until there’s a new primary", () 
   });
 });
 
+test("the role-play’s title names a mode only after the learner has picked one", () => {
+  const at = (run: string, time: number) => figureOf(play(scenario, run, time), "reports");
+  expect(at("8-you-are-op.txt", 1.3)).toHaveProperty("title", "How many backups to wait for?");
+  expect(at("8-op-async.txt", 1.8)).toHaveProperty("title", "Asynchronous: reply right away");
+});
+
 test("the redirect step begins when Bob’s request reaches the new primary", () => {
   expect(figureOf(play(scenario, "4-failover.txt", 3.7), "failover")).toMatchObject({
     facts: { step: 3, screens: { c2: { outcome: null } } },

@@ -275,12 +275,18 @@ function albumsOf(
       const albums = albumsIn(world, story, slots);
       const isReplaced = albums.some(({ isPrimary, epoch }) => isPrimary && epoch > 1);
       const hasBadges = (hasSteps || hasSides) && isReplaced;
+      // The role-play opens in the default mode, and the learner picks one before Alice's next upload.
+      const isPicking =
+        isRolePlay && modeOf(world) === "asynchronous" && story.screens["c1"]?.photo === "Puppy";
+      const rule = (hasSides ? SIDES_RULES : RULES)[modeOf(world)]!;
       return {
         type: "illustration",
         ...(hasSides ? { name: "split-brain/sides" } : { name: "primary-backup/albums" }),
         title: isLab
           ? "Each log’s latest three writes"
-          : (hasSides ? SIDES_RULES : RULES)[modeOf(world)]!,
+          : isPicking
+            ? "How many backups to wait for?"
+            : rule,
         facts: {
           albums,
           screens: story.screens,

@@ -36,9 +36,9 @@ const SPANS = { several: 1_050_000, single: 850_000 };
 const BRIEF = 395_000;
 /** How long a client waits before dozing off. */
 const PATIENCE = 800_000;
-/** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. */
-const WIDE = { margin: 62, title: 20, bar: 48, shelf: 113, photo: 50, size: 18 };
-const NARROW = { margin: 38, title: 12, bar: 32, shelf: 71, photo: 34, size: 13 };
+/** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. `tag` is the width of a server's name. */
+const WIDE = { margin: 62, title: 20, bar: 48, shelf: 110, photo: 44, tag: 22, size: 18 };
+const NARROW = { margin: 38, title: 12, bar: 32, shelf: 69, photo: 30, tag: 19, size: 13 };
 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
@@ -58,7 +58,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
   const { isForChild, dialFor } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 200];
   const layout = isWide ? WIDE : NARROW;
-  const { margin, title, bar, photo: side, size } = layout;
+  const { margin, title, bar, photo: side, tag, size } = layout;
   // On a phone, the toy has room to hang its photos clear of the confirmation's arrow.
   const shelf = layout.shelf + (!isWide && !isTall && height > 130 ? 18 : 0);
   const last = writes.at(-1);
@@ -81,7 +81,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
           Math.max(
             ...arrivals
               .slice(0, j + 1)
-              .map(({ arrived }, k) => xOf(arrived) + (j - k) * (side + 10)),
+              .map(({ arrived }, k) => xOf(arrived) + (j - k) * (side + tag + 5)),
           ),
         );
         const room = xOf(safe) - xOf(waited);
@@ -171,9 +171,9 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             {arrivals.map(({ to }, j) => (
               <At key={to} x={places[j]!} y={shelf}>
                 <Photo photo={photo} size={side} />
-                <At x={-side / 2 + 3} y={-side / 2 + (isWide ? 11 : 8)}>
+                <At x={-(side + tag) / 2}>
                   {isForChild ? (
-                    <Head id={to} size={0.5 * side} />
+                    <Head id={to} size={tag} />
                   ) : (
                     <Explained as="Copy: its line points to when this server got the photo">
                       <Chip

@@ -278,7 +278,7 @@ export function Book({
         <Crown
           {...(isRoomy
             ? { x: spine / 2, y: top - 9, size: 0.65 * spine }
-            : { x: 2, y: top + 10, size: width > 200 ? 30 : 20 })}
+            : { x: 0, y: top + 15, size: width > 200 ? 28 : 20 })}
         />
       )}
       {isDown &&
