@@ -256,11 +256,11 @@ function Messages(props: Props) {
           size={font}
         />
       )}
-      {!facts.overrun && asked === peers && calls.length === peers && (
+      {!facts.overrun && flying.length === 0 && asked === peers && calls.length === peers && (
         <Chip
-          x={cx + 40}
+          x={isWide ? cx + 40 : cx}
           y={cy - 40}
-          text={`${asked} ask, “Any news?”`}
+          text="Everyone asks, “Any news?”"
           hue="orange"
           size={isWide ? 19 : 13}
         />
@@ -320,25 +320,43 @@ function Tally(props: Props) {
 const screenOf = ({ news }: Pick<Fan, "news">): string =>
   news ? `${news.city}, ${(news.written / 1e6).toFixed(1)} s` : "no news";
 
+/** Draws a dashed line around the fans who are cut off. They stand on the right side, or around the top right corner. */
+function Fence(props: Props) {
+  const { facts, width } = props;
+  const { isForChild, isCut, isLab, isPlanning } = useEnvironment();
+  const { size, cx, cy, ix, iy, place, edge } = placesOf(props);
+  const cutOff = ORDER.map((number) => `n${number}`).filter((id) => isCut("n1", id));
+  if (facts.fans.length !== ORDER.length || cutOff.length === 0) return null;
+  const isWide = width > 500;
+  const [[x, top], [, bottom]] = [place(cutOff[0]!), place(cutOff.at(-1)!)];
+  const [high, low] = [top - 0.7 * size, bottom + size / 2 + 20];
+  const posts = cutOff.map((id) => along(edge(id), [cx, cy], 0.08));
+  const [first, last] = [posts[0]!, posts.at(-1)!];
+  const isCorner = first[1] < cy - 0.7 * iy;
+  const left = isCorner ? first[0] - 0.6 * size : x - (isWide ? 89 : 22);
+  const corner = `M${left} 32 V${first[1]} L${posts.join(" ")} L${last[0]} ${low} H${width - 2} V32 Z`;
+  const label = isForChild || isLab ? "partition" : isWide ? "subway:\nno signal" : "no signal";
+  return (
+    <g>
+      <path
+        d={isCorner ? corner : `M${left} ${high} V${low} H${width - 2} V${high} Z`}
+        strokeWidth={2}
+        strokeDasharray="8 6"
+        style={{ fill: tint("bad", 0.12), stroke: color("bad") }}
+      />
+      {isWide && !isCorner ? (
+        <Text x={left + 36} y={(high + low) / 2} text={label} hue="bad" size={13} />
+      ) : (
+        !isPlanning && <Chip x={cx + 0.55 * ix} y={cy - 0.7 * iy} text={label} hue="bad" />
+      )}
+    </g>
+  );
+}
+
 function Picture(props: Props) {
   const { facts, width, height, messages, deciding } = props;
-  const { isForChild, isCut, isLab, isPlanning, you } = useEnvironment();
-  const { isFew, size, cx, cy, ix, iy, place, edge } = placesOf(props);
-  const fence = ORDER.map((number) => `n${number}`)
-    .filter((id) => facts.fans.length === ORDER.length && isCut("n1", id))
-    .map((id) => along(edge(id), [cx, cy], 0.08));
-  // The fence closes around the top right corner, where the fans who are cut off stand.
-  const [first, last]: [Point, Point] = [fence[0] ?? [0, 0], fence.at(-1) ?? [0, 0]];
-  const [left, low] = [first[0] - 0.6 * size, last[1] + 0.7 * size];
-  const high = first[1] < cy - 0.7 * iy ? 32 : first[1] - size - 2;
-  const pen = [
-    [left, high],
-    [left, first[1]],
-    ...fence,
-    [last[0], low],
-    [width - 2, low],
-    [width - 2, high],
-  ];
+  const { isForChild, isPlanning, you } = useEnvironment();
+  const { isFew, size, cx, cy, ix, iy, place } = placesOf(props);
   // Once a close look at one fan has its outcome, the bystanders fade.
   const exchange = facts.calls.findLast(({ from, to, result }) =>
     facts.view === "source"
@@ -374,26 +392,7 @@ function Picture(props: Props) {
           <History calls={answered.slice(-5)} isWide={width > 500} />
         </At>
       )}
-      {fence.length > 0 && (
-        <g>
-          <polygon
-            points={pen.join(" ")}
-            strokeWidth={3}
-            strokeDasharray="10 9"
-            style={{ fill: tint("bad", 0.12), stroke: color("bad") }}
-          />
-          {!isPlanning && (
-            <Chip
-              x={cx + 0.55 * ix}
-              y={cy - 0.7 * iy}
-              text={
-                isForChild || isLab ? "partition" : width > 500 ? "subway:\nno signal" : "no signal"
-              }
-              hue="bad"
-            />
-          )}
-        </g>
-      )}
+      <Fence {...props} />
       {facts.fans.map((fan) => {
         const [x, y] = place(fan.id);
         const isHidden = deciding !== null && deciding !== fan.id;

@@ -173,7 +173,7 @@ const PEERS = 46;
 
 const RULES = {
   push: "Have news? Tell it.",
-  pull: "Ask for news.",
+  pull: "Ask for news, even\nif you have some.",
   "push-pull": "Have news? Tell it.\nNo news? Ask for it.",
 };
 

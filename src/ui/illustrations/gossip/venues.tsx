@@ -27,6 +27,9 @@ import { School, Snowman, Stage } from "./parts/Venue.tsx";
 /** In a tall picture, a group of at most this many has its names shown. */
 const MAX_NAMED = 3;
 
+/** The distances from the stage to the first row and between rows, in fan heights. Both leave room for a hat. */
+const [HEADROOM, ROW_PITCH] = [0.76, 1.2];
+
 /** The most pushes that the toy may send. */
 const BUDGET = 110;
 
@@ -98,7 +101,10 @@ function Picture(props: PictureProps<Venues>) {
   const scale = Math.min(column / 215, (horizon - (isTall ? 46 : 26)) / 130);
   const perRow = isTall ? (groups.length > 2 ? 5 : 7) : 10;
   const gap = (column - 16) / perRow;
-  const size = Math.min(isTall ? 58 : 36, 1.25 * gap);
+  // Even when everyone is at one venue, the last row has to fit.
+  const depth = HEADROOM + ROW_PITCH * (Math.ceil(facts.fans.length / perRow) - 1) + 0.5;
+  const lawn = height - horizon - (facts.cost ? 60 : 4);
+  const size = Math.min(isTall ? 58 : 36, 1.1 * gap, lawn / depth);
   const people = groups.flatMap(({ members }, g) =>
     members.map((fan, i) => {
       const isNamed = isTall
@@ -109,9 +115,7 @@ function Picture(props: PictureProps<Venues>) {
       const offset =
         ((i % perRow) - (inRow - 1) / 2) * (isNamed ? column / (isTall ? 3.3 : 6) : gap);
       const zoom = isNamed ? 1.4 : 1;
-      const y =
-        horizon +
-        size * (0.62 * zoom + row * (isTall && !facts.cost && groups.length < 3 ? 1.15 : 0.92));
+      const y = horizon + size * (HEADROOM * zoom + ROW_PITCH * row);
       return { fan, isNamed, x: column * (g + 0.5) + offset, y, size: size * zoom };
     }),
   );

@@ -38,8 +38,10 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
   const { mode, count } = choicesFor(half, plan);
   const [modeSetting, peersSetting] = [`${half} mode`, `${half} fan-out`];
   const [width, height, size, font] = isWide ? [210, 232, 30, 17] : [114, 172, 18, 13];
-  const [phone, row, toggle] = [0.55 * height, height - 28, isWide ? 62 : 50];
+  const [toggle, phone, row, slider] = isWide ? [60, 117, 185, 216] : [50, 92, 130, 158];
   const pitch = width / 5.6;
+  const modeAt = (i: number) => 0.32 * width * (i - 1);
+  const peersAt = (i: number) => (FAN_OUTS[i]! - 3) * pitch;
   return (
     <At y={-height / 2}>
       <Panel x={-width / 2} y={0} width={width} height={height} />
@@ -49,7 +51,7 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
         text={`${mode.verb} ${count}${isWide ? ` peer${count > 1 ? "s" : ""}` : ""}`}
         size={font}
       />
-      <Emblem name="mobile-phone" y={phone - 4} size={1.1 * size} />
+      <Emblem name="mobile-phone" y={phone - 4} size={size} />
       {[0, 1, 2, 3, 4].map((i) => {
         const x = (i - 2) * pitch;
         const isQuestion = mode.name === "pull";
@@ -66,18 +68,28 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
           </At>
         );
       })}
-      <Handle setting={peersSetting} at={(i) => [(FAN_OUTS[i]! - 3) * pitch, row + 12]} />
+      {FAN_OUTS.map((peers, i) => (
+        <Text
+          key={peers}
+          x={peersAt(i)}
+          y={slider - 21}
+          text={`${peers}`}
+          size={13}
+          hue={peers === count ? "blue" : "gray"}
+        />
+      ))}
+      <Handle setting={peersSetting} at={(i) => [peersAt(i), slider]} />
       {MODES.map(({ name }, i) => (
         <Text
           key={name}
-          x={0.32 * width * (i - 1)}
+          x={modeAt(i)}
           y={toggle - 21}
           text={isWide && name === "both" ? "push-pull" : name}
           size={13}
           hue={name === mode.name ? "blue" : "gray"}
         />
       ))}
-      <Handle setting={modeSetting} at={(i) => [0.32 * width * (i - 1), toggle]} />
+      <Handle setting={modeSetting} at={(i) => [modeAt(i), toggle]} />
     </At>
   );
 }
