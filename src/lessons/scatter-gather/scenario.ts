@@ -91,7 +91,6 @@ function withServers(count: number) {
       shard: "shelf",
       shards: "shelves",
       Spare: "Shelf",
-      "from spare": "from shelf",
       "Outage? Where?": "Thanks, helpers!",
       leaf: "helper",
       "slow leaf": "napping helper",

@@ -76,7 +76,7 @@ function remarkOf({ hedged, waited, isAnswered, hits, waits, searched }: Library
 
 /** Draws a query as an envelope, and a response as three books with their scores. */
 function Parcel({
-  message: { from, to, label, value },
+  message: { from, to, label, value, progress },
   isWide,
   hasRoom,
 }: {
@@ -99,8 +99,9 @@ function Parcel({
   return (
     <>
       <Books hits={hits} isLarge={isWide} />
-      {isWide && from !== `s${value}` && (
-        <Chip y={-31} text={`from spare ${value}`} hue={hue} size={13} />
+      {/* The label trails the books, away from the arrowhead, once they're clear of the bookcase. */}
+      {isWide && from !== `s${value}` && progress > 0.4 && (
+        <Chip y={30} text={`Spare ${value}`} hue={hue} size={13} />
       )}
     </>
   );

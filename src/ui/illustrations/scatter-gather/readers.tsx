@@ -18,10 +18,10 @@ const COLUMNS = 20;
 /** The largest fan-out on the curve. */
 const MAX_FAN_OUT = 100;
 
-const summaryOf = ({ times, slow, extra }: Readers): string =>
+const summaryOf = ({ times, slow, extra, hasCurve }: Readers): string =>
   times.length === 0
     ? "No search has finished yet"
-    : `${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
+    : `${hasCurve ? "This run: " : ""}${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
 
 /** Draws 1 − (1 − p)ⁿ from the origin, with a dot at this run's fan-out. */
 function Curve({
@@ -59,7 +59,7 @@ function Curve({
       <Text
         x={width / 2}
         y={16}
-        text={`With ${fanOut} ${fanOut === 1 ? "leaf" : "leaves"}, expect ${Math.round(100 * oddsAt(fanOut))}% to be slow`}
+        text={`With ${fanOut} ${fanOut === 1 ? "leaf" : "leaves"}, the long-run average is ${Math.round(100 * oddsAt(fanOut))}%`}
       />
       <Handle setting="set fan-out" at={at} isBare />
     </>

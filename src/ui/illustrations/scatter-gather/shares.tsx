@@ -20,9 +20,9 @@ import { Room, shardHue } from "./parts/props.tsx";
 
 /** The milliseconds that each leaf spends on a book. */
 const LEAVES = [
-  { emblem: "rocket", pace: 20 },
-  { emblem: "bicycle", pace: 30 },
-  { emblem: "turtle", pace: 60 },
+  { name: "Fast leaf", emblem: "rocket", pace: 20 },
+  { name: "Medium leaf", emblem: "bicycle", pace: 30 },
+  { name: "Slow leaf", emblem: "turtle", pace: 60 },
 ];
 const BOOKS = Array.from({ length: 24 }, (_, i) => i);
 /** The longest wait that meets the goal, and the longest that fits at the usual scale, in milliseconds. */
@@ -38,12 +38,18 @@ interface LeafRowProps {
 
 /** Draws a block for the time that a leaf spends on each of its books. */
 function LeafRow({ leaf, books, scale, isLast, size }: LeafRowProps) {
-  const { emblem, pace } = LEAVES[leaf]!;
+  const { name, emblem, pace } = LEAVES[leaf]!;
   const hue = shardHue(leaf + 1);
   return (
     <>
       <Emblem name={emblem} x={-8.8 * size} size={2.4 * size} />
-      <Text x={-8} anchor="end" text={`${books} × ${pace} ms`} hue={hue} size={size} />
+      <Text
+        x={-8}
+        anchor="end"
+        text={`${name}\n${books} × ${pace} ms`}
+        hue={hue}
+        size={Math.min(size, 17)}
+      />
       {BOOKS.slice(0, books).map((i) => (
         <rect
           key={i}

@@ -24,9 +24,11 @@ const labelOf = ({ percentiles }: Tail, p: number): string =>
 
 function Picture({ facts, width, height }: PictureProps<Tail>) {
   const [spine, floor] = [(width - 32) / 100, height - 34];
-  const tallOf = (time = 0) => (floor - 38) * Math.min(1, time / TALLEST);
   const size = width > 500 ? 17 : 13;
   const isTall = height > 250;
+  // A short, wide picture leaves room above its bars for the person at the median.
+  const hasBystander = !isTall && width > 500;
+  const tallOf = (time = 0) => (floor - (hasBystander ? 70 : 38)) * Math.min(1, time / TALLEST);
   return (
     <>
       <Room width={width} height={height} />
@@ -69,17 +71,16 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
               x={p > 90 ? 14 : 0}
               y={isTall ? -31 : -23}
               anchor={p > 90 ? "end" : "middle"}
-              text={labelOf(facts, p)}
+              text={`${isTall && p === 50 ? "Median, or " : ""}${labelOf(facts, p)}`}
               size={size}
               hue={isSlow ? "bad" : "good"}
             />
-            {!isTall && p === 50 && width > 500 && (
-              <At y={isSlow ? 52 : -76}>
-                {isSlow && <circle r={45} style={{ fill: SCENERY.wall }} />}
-                <Person look={p} size={72} mood={isSlow ? "sad" : "happy"} />
+            {hasBystander && p === 50 && (
+              <At x={82} y={-38}>
+                <Person look={p} size={66} mood={isSlow ? "sad" : "happy"} />
                 <Bubble
-                  x={36}
-                  y={-10}
+                  x={30}
+                  y={-4}
                   side="right"
                   text={isSlow ? "Wait, THIS\nis typical?" : "I’m typical."}
                   size={size}
