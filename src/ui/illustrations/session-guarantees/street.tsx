@@ -59,8 +59,8 @@ const NARROW = {
   bystanderXs: [326, 44, 44],
 };
 const CURB = 40;
-/** The clerks have looks that no client has. */
-const CLERKS = [6, 5, 4];
+/** The clerks have looks that no client has, and hair that leaves room for a drop of sweat. */
+const CLERKS = [6, 5, 3];
 
 const labelOf = ({ f, key, value, server }: Step) =>
   `${f === "read" ? "saw" : "wrote"} ${value}${key === "day" ? "" : ` ${key}`}${server ? ` at ${server}` : ""}`;
