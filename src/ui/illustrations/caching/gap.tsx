@@ -185,7 +185,7 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
         <Chip
           x={0.19 * width}
           y={0.84 * height}
-          text={`1 refill\n+ ${READS * empty} misses\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
+          text={`1 ${lead > 0 ? "refill" : "first miss"}\n+ ${READS * empty} ${lead > 0 ? "misses" : "more"}\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
           hue={empty > 0 ? "purple" : verdict === "early" ? "gray" : "good"}
           look="solid"
           size={size + 2}

@@ -26,16 +26,16 @@ export function Answers({
   const corner = isWide ? { x: -26, y: 40 } : { x: -11, y: 16 };
   const timer = isWide ? { x: -62, y: -10 } : { x: 0, y: 23 };
   return (
-    <At {...(isCentered ? { x: -336, y: -72, scale: 1.25 } : corner)}>
+    <At {...(isCentered ? { x: -336, y: -78, scale: 1.25 } : corner)}>
       <Explained
         as="Slow answer: already looked up, but not sent yet"
         forChild="Slow answer: the cook hasn’t handed it over yet"
       >
         {isWide && (
           <g strokeWidth={2} style={{ fill: SCENERY.metal, stroke: EDGE }}>
-            <rect x={-42} y={21} width={84} height={34} rx={4} />
-            <circle cx={-26} cy={60} r={6} />
-            <circle cx={26} cy={60} r={6} />
+            <rect x={-45} y={21} width={90} height={40} rx={4} />
+            <circle cx={-26} cy={66} r={6} />
+            <circle cx={26} cy={66} r={6} />
           </g>
         )}
         <Dish dish={answer.dish} size={isWide ? 60 : 23} />
@@ -45,7 +45,7 @@ export function Answers({
         forChild="Little timer: how long until the cook answers"
       >
         <Timer
-          {...(isCentered ? { x: -36, y: -36 } : timer)}
+          {...(isCentered ? { x: -32, y: -48 } : timer)}
           size={isWide ? 26 : 18}
           hue="purple"
           left={(answer.until - time) / (answer.until - answer.from)}
@@ -53,7 +53,7 @@ export function Answers({
       </Explained>
       {isWide ? (
         <Text
-          y={38}
+          y={41}
           text={isStale ? `${label.text},\nnow stale` : label.text}
           size={isStale ? 13 : 15}
         />
