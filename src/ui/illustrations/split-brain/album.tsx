@@ -199,7 +199,14 @@ function Network({
       !isCut(one.from, one.to) &&
       (you === null || [one.from, one.to].includes(you) || one.from === "disk"),
   );
-  const flying = seen.filter(({ fate }) => fate === "flying");
+  const flying = seen
+    .filter(({ fate }) => fate === "flying")
+    // On a slow link, a write's retries would pile up behind it.
+    .filter(
+      (one, _, all) =>
+        !cargoOf(one) ||
+        one === all.find((a) => a.from === one.from && a.to === one.to && a.label === one.label),
+    );
   const latest = spoken
     .slice(-1)
     // A refusal is old news once its candidate has won or given up.
@@ -297,7 +304,10 @@ function Network({
       )}
       {isChallenge && delay >= SLOW && (
         <At x={signX} y={signY}>
-          <Emblem name={delay > SLOW ? "snail" : "bicycle"} size={30} />
+          {/* The wide picture needs the link itself for A's write and its label. */}
+          <At x={isWide ? -198 : 0} y={isWide ? 12 : 0}>
+            <Emblem name={delay > SLOW ? "snail" : "bicycle"} size={30} />
+          </At>
           {isWide && (
             <Chip
               x={-60}

@@ -186,7 +186,8 @@ function Network({
           one.fate !== "lost" || isCutEitherWay(a, b) || nodeOf(one.to)?.status === "crashed",
       );
     if (a === "c1" && b === "n3" && !own.some(({ fate }) => fate === "flying")) return null;
-    if (a === "c2" && b === "n1" && nodeOf("n2")?.stateName.startsWith("primary")) return null;
+    const isReplaced = nodeOf("n2")?.stateName.startsWith("primary");
+    if (a === "c2" && b === "n1" && (own.length === 0 || isReplaced)) return null;
     const isIdle = own.length === 0 && !actionOn({ type: "link", from: a, to: b });
     if (
       DIAGONALS.includes(`${a} ${b}`) &&
@@ -276,6 +277,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const isRivalry =
     isWide && !isHidden && clash < 0 && albums[0]!.isPrimary && albums[1]!.isPrimary;
+  // Once A has stepped down, a photo that only A has is as good as erased.
+  const isSettled = hasPlug || !albums[0]!.isPrimary;
   const erased = lost.filter(
     (name) => !albums.some(({ photos }) => photos.some((one) => one.photo === name)),
   );
@@ -328,7 +331,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             screen={isHidden ? undefined : screens[id]}
             isRobbed={
               !isHidden &&
-              saved.some((one) => one.client === id && one.isLost && (hasPlug || one.copies === 0))
+              saved.some((one) => one.client === id && one.isLost && (isSettled || !one.copies))
             }
             size={person}
             isLab={false}

@@ -26,6 +26,8 @@ const MAJORITY = COUNT / 2 + 1;
 function verdictOf(quorum: number, crowns: number): { text: string; hue: Hue } {
   if (crowns === 2) return { text: "Split brain! Both sides have a quorum.", hue: "bad" };
   if (quorum < MAJORITY) return { text: "One crown, but try moving the partition.", hue: "gray" };
+  if (quorum === MAJORITY && crowns === 0)
+    return { text: "That’s it! In a tie, neither side wins.", hue: "good" };
   return quorum === MAJORITY
     ? { text: `That’s it! Only one side can have ${quorum} of ${COUNT}.`, hue: "good" }
     : { text: `Safe, but losing ${COUNT - quorum + 1} blocks every election.`, hue: "warning" };
