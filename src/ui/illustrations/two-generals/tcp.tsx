@@ -13,6 +13,7 @@ import {
   Person,
   SCENERY,
   Scenery,
+  Text,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -22,6 +23,13 @@ import { Captives, Messenger } from "./parts/Messenger.tsx";
 
 /** The picture keeps room for this many trips, so that the first ones stay in place after a capture. */
 const MIN_ROWS = 5;
+
+/** TCP's own name for each message. */
+const TCP_NAMES: Readonly<Record<string, string>> = {
+  request: "SYN",
+  "ack 1": "SYN-ACK",
+  "ack 2": "ACK",
+};
 
 function verdictOn({ trips, isClientOpen, isServerOpen }: Handshake): { text: string; hue: Hue } {
   if (!isClientOpen) return { text: "Neither connects, so they still agree.", hue: "warning" };
@@ -42,6 +50,9 @@ interface RoadProps {
 function Road({ trip: { name, isFromClient, isCaptured }, width, height, font }: RoadProps) {
   const direction = isFromClient ? 1 : -1;
   const hue = name.startsWith("request") ? "orange" : "blue";
+  const tcpName = TCP_NAMES[name.replace(" again", "")]!;
+  // Six rows on a phone are too thin for a second line.
+  const hasRoom = height > 44;
   const end = (direction * (width - 16)) / 2;
   return (
     <>
@@ -52,7 +63,10 @@ function Road({ trip: { name, isFromClient, isCaptured }, width, height, font }:
         height={height}
         hue={isCaptured ? "bad" : undefined}
       />
-      <Chip x={end * -0.48} text={name} hue={hue} size={font} />
+      <Chip x={end * -0.48} y={hasRoom ? -0.6 * font : 0} text={name} hue={hue} size={font} />
+      {hasRoom && (
+        <Text x={end * -0.48} y={0.95 * font} text={tcpName} size={Math.max(13, font - 3)} />
+      )}
       {!isCaptured && <Arrow from={[0.6 * end, 0]} to={[end, 0]} hue={hue} width={4} />}
       <At x={0.3 * end} y={0.4 * height} scale={height / 68}>
         {isCaptured ? (

@@ -20,6 +20,8 @@ const SPAN = 5_400_000;
 const CLOSINGS = [undefined, 2_000_000, 3_200_000, 4_000_000, 4_800_000];
 /** The heights of each general's row, and of the row for the roadblock. */
 const [ROWS, ROAD] = [[50, 80], 22] as const;
+/** A handle sits this far past the end of its trip, so that it doesn't cover the trip's name. */
+const GRIP = 10;
 
 export function Ambush({
   facts: { trips, acks, generals, dusk, dawn },
@@ -53,7 +55,13 @@ export function Ambush({
           style={{ stroke: color("orange") }}
         />
       )}
-      <Text x={xOf(dawn) + 6} y={101} anchor="start" text="Dawn" size={size} />
+      <Text
+        x={xOf(dawn) + 6}
+        y={101}
+        anchor="start"
+        text={width < 500 ? "Dawn" : `Dawn: ${dawn / 1e6} s`}
+        size={size}
+      />
       <Text
         x={14}
         y={ROAD}
@@ -79,7 +87,6 @@ export function Ambush({
         const [x, y] = [xOf(startOf(i)), ROWS[i % 2]!];
         const length = xOf(startOf(i + 1)) - x;
         const hue = startOf(i + 1) > deadline ? "bad" : i === 0 ? "orange" : "blue";
-        const room = length - (i < 2 ? 11 : 0);
         const [name, short] = i === 0 ? ["plan", ""] : [`ack ${i}`, String(i)];
         return (
           <g key={i}>
@@ -93,7 +100,13 @@ export function Ambush({
                 style={{ fill: shade(hue) }}
               />
             </Explained>
-            <Text x={x + room / 2} y={y} text={room > 33 ? name : short} size={13} fill={SURFACE} />
+            <Text
+              x={x + length / 2}
+              y={y}
+              text={length > 40 ? name : short}
+              size={13}
+              fill={SURFACE}
+            />
           </g>
         );
       })}
@@ -108,7 +121,7 @@ export function Ambush({
           />
           <Handle
             setting={`latency ${id}>${generals[1 - i]}`}
-            at={(trip) => [xOf(startOf(i) + trip), ROWS[i]!]}
+            at={(trip) => [xOf(startOf(i) + trip) + GRIP, ROWS[i]!]}
             isBare
           />
         </g>
