@@ -1,6 +1,9 @@
 /** Tests the facts that the pictures of the store draw at the lesson's decisive moments. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Store } from "../../protocols/circuit-breaker/store.ts";
+import type { Totals } from "../../protocols/circuit-breaker/totals.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -33,6 +36,16 @@ test.each([
   ["8-lazy-retry-budget", { served: 75, failed: 30 }],
 ])("the totals of %s count every client’s requests", (run, facts) => {
   expect(figureOf(play(scenario, `${run}.txt`, 20), "totals")).toMatchObject({ facts });
+});
+
+test("both stores get the same requests, so only unfinished ones make their totals differ", () => {
+  const [plain, guarded] = ["8-without-them", "8-lazy-retry-budget"].map((name) => {
+    const run = play(scenario, `${name}.txt`, 20);
+    const { served, failed } = (figureOf(run, "totals") as Illustration<Totals>).facts;
+    const { clients } = (figureOf(run, "store") as Illustration<Store>).facts;
+    return clients.reduce((sum, { waiting }) => sum + waiting, served + failed);
+  });
+  expect(plain).toBe(guarded);
 });
 
 test.each([

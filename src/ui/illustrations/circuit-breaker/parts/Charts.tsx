@@ -111,13 +111,14 @@ export function Attempts({ facts: { tries, config, clients }, width, height, tim
 export function Load({ facts, width, height, time }: Props) {
   const { since, past, queued, rates, config } = facts;
   const { isForChild } = useEnvironment();
-  const [left, right, top, base] = [12, 0.54 * width, 26, height - 22];
+  const [left, right, top, base] = [isForChild ? 12 : 38, 0.54 * width, 26, height - 22];
   /** The seconds since the left edge of the chart. */
   const now = time / SECOND - since;
   const span = Math.max(24, now);
-  const peak = Math.max(queued, ...past.map((second) => second.peak));
+  /** The queue length at the top of the chart. */
+  const peak = Math.max(80, queued, ...past.map((second) => second.peak));
   const xOf = (t: number): number => left + ((right - left) * t) / span;
-  const yOf = (length: number): number => base - ((base - top) * length) / Math.max(80, peak);
+  const yOf = (length: number): number => base - ((base - top) * length) / peak;
   const line = [
     ...past.map(({ length }, t) => `${xOf(t)} ${yOf(length)}`),
     `${xOf(now)} ${yOf(queued)}`,
@@ -141,7 +142,7 @@ export function Load({ facts, width, height, time }: Props) {
   const hue = queued > (capacity * config.timeout) / SECOND ? "bad" : "blue";
   return (
     <>
-      <Text x={left} y={14} text="s1’s queue over time" anchor="start" size={size} />
+      <Text x={12} y={14} text="s1’s queue over time" anchor="start" size={size} />
       {slow.length > 0 && (
         <>
           <path
@@ -151,7 +152,7 @@ export function Load({ facts, width, height, time }: Props) {
             style={{ fill: SCENERY.dawn }}
           />
           <Text
-            x={Math.max(left + 14, xOf(slow[0]! + firstSlowdown.length / 2))}
+            x={Math.max(left + 18, xOf(slow[0]! + firstSlowdown.length / 2))}
             y={top + 9}
             text="slow"
             size={13}
@@ -163,7 +164,17 @@ export function Load({ facts, width, height, time }: Props) {
         strokeWidth={2.5}
         style={{ fill: tint(hue, 0.4), stroke: color(hue) }}
       />
-      <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />
+      <path
+        d={`M${left} ${top} V${base} H${right}`}
+        strokeWidth={2}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+      {!isForChild && (
+        <>
+          <Text x={left - 5} y={top + 6} anchor="end" text={String(peak)} size={13} hue="gray" />
+          <Text x={left - 5} y={base - 3} anchor="end" text="0" size={13} hue="gray" />
+        </>
+      )}
       {!isForChild &&
         ticks.map((t) => (
           <Text key={t} x={xOf(t)} y={base + 12} text={`${since + t} s`} size={13} hue="gray" />

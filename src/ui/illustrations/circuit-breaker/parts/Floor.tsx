@@ -76,7 +76,13 @@ function Worker({ job }: { job: Store["workers"][number] }) {
 }
 
 /** How many queued attempts fit inside the warehouse, in a sale and on a quiet day. The rest spill out. */
-const ROOM = { busy: 190, quiet: 24 };
+const ROOM = { busy: 210, quiet: 24 };
+
+/** The height of the gap in the pile that holds the timeout line and its label. */
+const GAP = 24;
+
+/** Spilled attempts stay this far below the middle wire, to leave room for its messages. */
+const CLEARANCE = 12;
 
 /** The products on the warehouse's shelves. */
 const GOODS = ["running-shoe", "camera", "guitar", "backpack", "television", "soccer-ball"];
@@ -99,25 +105,34 @@ export function Warehouse({
   const bench = Math.min(0.22 * width, (height - 34) / workers.length);
   const benchX = width / 2 - bench / 2 - 4;
   const [across, tall] = [width - bench - 14, height - 58];
+  const gap = isBusy && !isForChild ? GAP : 0;
   const columns = Math.round(
-    across / Math.sqrt((across * tall) / (isBusy ? ROOM.busy : ROOM.quiet)),
+    across / Math.sqrt((across * (tall - gap)) / (isBusy ? ROOM.busy : ROOM.quiet)),
   );
   const cell = across / columns;
-  const inside = columns * Math.floor(tall / cell);
+  const inside = columns * Math.floor((tall - gap) / cell);
+  /** How many queued attempts the workers can finish within one timeout at full speed. */
+  const inTime = (workers.length * config.timeout) / config.service;
+  const rowsInTime = Math.max(1, Math.round(inTime / columns));
+  const isOverloaded = queued > inTime;
+  const hasLine = gap > 0 && isOverloaded && speed === 1;
   const [left, floor] = [5 - width / 2, height / 2 - 16];
   const square = (column: number, row: number): string =>
     `M${left + cell * column} ${floor - cell * row}h${cell - 1}v${1 - cell}h${1 - cell}Zm0 ${1 - cell}l${(cell - 1) / 2} ${cell / 2}l${(cell - 1) / 2} ${-cell / 2}`;
   const parcel = (i: number): string => {
-    if (i < inside) return square(columns - 1 - (i % columns), Math.floor(i / columns));
+    if (i < inside) {
+      const level = Math.floor(i / columns);
+      const lift = hasLine && level >= rowsInTime ? gap / cell : 0;
+      return square(columns - 1 - (i % columns), level + lift);
+    }
     const n = i - inside;
     const layer = Math.floor((Math.sqrt(8 * n + 1) - 1) / 2);
     const row = n - (layer * (layer + 1)) / 2;
-    return layer * cell > 0.75 * Math.min(width, height) ? "" : square(row - layer - 1.6, row);
+    const fits =
+      layer * cell <= 0.75 * Math.min(width, height) && floor - cell * (row + 1) >= CLEARANCE;
+    return fits ? square(row - layer - 1.6, row) : "";
   };
-  /** How many queued attempts the workers can finish within one timeout at full speed. */
-  const inTime = (workers.length * config.timeout) / config.service;
   const isAtFullSpeed = status === "up" && speed === 1;
-  const isOverloaded = queued > inTime;
   const size = width > 200 ? 16 : 13;
   return (
     <Machine id={config.server} width={width} height={height} hue={isOverloaded ? "bad" : "blue"}>
@@ -169,8 +184,8 @@ export function Warehouse({
           )
         );
       })}
-      {isBusy && isOverloaded && speed === 1 && !isForChild && (
-        <At x={left} y={floor - (cell * inTime) / columns}>
+      {hasLine && (
+        <At x={left} y={floor - cell * rowsInTime - gap / 2}>
           <path d={`M0 0 H${across}`} strokeWidth={3} style={{ stroke: EDGE }} />
           <Explained as="Timeout line: an attempt that joins the queue above it will be too late">
             <Chip x={across / 2} text="↑ too late" hue="ink" size={13} />
