@@ -30,7 +30,7 @@ export function Program({ id }: { readonly id: string }) {
         </At>
       ))}
       {node?.status === "paused" && (
-        <Emblem name="snowflake" x={LEFT + (finished - 0.5) * PITCH} size={28} />
+        <Emblem name="snowflake" x={LEFT + (finished - 0.5) * PITCH} y={-22} size={24} />
       )}
     </>
   );
