@@ -83,19 +83,25 @@ test("one caveat covers several rules that are off", async () => {
   expect(session.situation().why).toMatch(/ With those rules off, this might not be true\.$/);
 });
 
-test.each([
-  ["byzantine-generals", 1, "Carl"],
-  ["publish-subscribe", 8, "broker"],
-])("entered from %s scene %i, the lab doesn't ask for %s", async (id, scene, name) => {
+/** Returns the suggestions that the lab hides when it's entered from a scene. */
+async function hiddenSuggestions(id: string, scene: number): Promise<string> {
   const lesson = await lessonFiles[`/src/lessons/${id}/lesson.md`]!();
   const scenario = (await loadScenario(id))!;
-  const skipped: string[] = [];
+  const hidden: string[] = [];
   for (const { script } of splitIntoSegments(lesson.scenes[scene - 1]!)) {
     const { guide, manifest } = await LabSession.open(scenario, script);
     for (const suggestion of guide.suggestions)
-      if (namesMissingNode(suggestion, manifest)) skipped.push(suggestion.text.student);
+      if (namesMissingNode(suggestion, manifest)) hidden.push(suggestion.text.student);
   }
-  expect(skipped.join(" ")).toContain(name);
+  return hidden.join(" ");
+}
+
+test("entered from a scene without Carl, the lab doesn't ask for him", async () => {
+  expect(await hiddenSuggestions("byzantine-generals", 1)).toContain("Carl");
+});
+
+test("with three brokers, the lab doesn't mistake “Broker 1” for the missing single broker", async () => {
+  expect(await hiddenSuggestions("publish-subscribe", 8)).toBe("");
 });
 
 describe.each(labIds)("the %s lab", (id) => {

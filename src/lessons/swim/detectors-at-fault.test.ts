@@ -49,9 +49,9 @@ test("a false positive after a short timeout is reported, even though accuracy i
 
 test("a false positive from a member that can't receive is reported as not guaranteed", () => {
   const deaf = ["n1", "n2", "n3", "n4", "n6", "n7", "n8"].map((id) => `at 2s cut ${id}>n5`);
-  const { verdict, eli5 } = accuracyOf(played(deaf, 25));
+  const { verdict, expert } = accuracyOf(played(deaf, 25));
   expect(verdict).toBe("unknown");
-  expect(eli5).toContain("Nothing was guaranteed");
+  expect(expert).toContain("Nothing was guaranteed");
 });
 
 test("the suspicion timer stops when there are no suspects", () => {
