@@ -31,7 +31,7 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
   return (
     <div className={styles.schedule} role="group" aria-label="Schedule">
       <p className={styles.hint}>
-        Drag {timed.length > 1 ? "each token" : "the token"} to its moment.
+        Drag {timed.length > 1 ? "each marker" : "the marker"} to its moment.
       </p>
       <div ref={box} className={styles.axis} aria-hidden="true">
         {timeTicks(axis.from, axis.to, Math.min(MAX_TICKS, length / TICK_SPACING)).map(
