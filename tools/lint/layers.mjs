@@ -320,12 +320,13 @@ export const LAYERS = [
     imports: ["loading", "messages", "canvas", "components"],
     packages: ["react", "react-dom", "canvas-confetti"],
   },
-  // A drawing gets its facts from the worker, so it needs only their types.
+  // A drawing gets its facts from the worker, so it needs only their types. Its tests can play a run to get real facts.
   {
     name: "illustration",
     files: /^ui\/illustrations\//,
     imports: ["illustration kit"],
     types: ["protocol", "lesson"],
+    inTests: ["#sdk", "lesson", "lesson tests"],
     packages: ["react"],
   },
   {
