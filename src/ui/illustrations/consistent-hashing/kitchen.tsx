@@ -233,10 +233,10 @@ function Round({ facts, width, messages, deciding }: Props) {
   const handoffAt = ({ from, to, progress }: Traveler, count: number): Point => {
     const [start, end] = [seatOf(from), seatOf(to)];
     // The final challenge can stop mid-handoff, so its trays pass the shelves' far ends instead of the chefs' faces.
-    const lane = isChallenge && width > 500 ? width : shelves;
+    const rightEdge = isChallenge && width > 500 ? width : shelves;
     if (start === undefined || end === undefined)
       return [
-        lane - 4 - trayWidth(count, recipe) / 2,
+        rightEdge - 4 - trayWidth(count, recipe) / 2,
         along(placeOf(from), placeOf(to), progress)[1],
       ];
     const at = start + (span(start, end + 0.5) - 0.5) * (0.25 + 0.5 * progress);

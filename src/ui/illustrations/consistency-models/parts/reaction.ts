@@ -95,7 +95,7 @@ export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, rea
 }
 
 /** The longest average wait that the final challenge allows, in µs. */
-const PATIENCE = 350_000;
+const SLOW_READ = 350_000;
 
 /** Makes a reaction say how long the latest request took, in the final challenge's round about the menu. */
 export function withWait(
@@ -109,6 +109,6 @@ export function withWait(
   const wait = last.answeredAt - last.sentAt!;
   return {
     text: `${last.f === "read" ? "Read" : "Saved"} ${last.value}\nin ${(wait / 1_000_000).toFixed(2)} s`,
-    ...(wait > PATIENCE ? BEHIND : FINE),
+    ...(wait > SLOW_READ ? BEHIND : FINE),
   };
 }
