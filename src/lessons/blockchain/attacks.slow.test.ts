@@ -95,7 +95,7 @@ test("nothing is guaranteed for a shop that can reach only some of the miners", 
   const run = played(SHOP_CUT_OFF, 149);
   expect(coins(run, "reversed").size).toBeGreaterThan(0);
   const i = scenario.monitors.findIndex(({ id }) => id === "no-reversal");
-  const { verdict, eli5 } = run.world.results[i]!;
+  const { verdict, expert } = run.world.results[i]!;
   expect(verdict).toBe("unknown");
-  expect(eli5).toContain("Nothing was guaranteed");
+  expect(expert).toContain("Nothing was guaranteed");
 });
