@@ -278,7 +278,9 @@ export function Book({
         <Crown
           {...(isRoomy
             ? { x: spine / 2, y: top - 9, size: 0.65 * spine }
-            : { x: 0, y: top + 15, size: width > 200 ? 28 : 20 })}
+            : width > 200
+              ? { x: 0, y: top + 15, size: 28 }
+              : { x: 2, y: top + 10, size: 20 })}
         />
       )}
       {isDown &&
