@@ -363,7 +363,8 @@ test("sent requests are marked, and a learner who has made a move can skip to th
   await expect(page.getByRole("button").filter({ has: page.locator("[data-sent]") })).toHaveText([
     "Read from A",
   ]);
-  await lab.goTo(1.6);
+  // The run may start by itself after the move, so don't wait for it to rest at this exact time.
+  await page.evaluate(() => window.netsplit.seek(1_600_000));
   await reader.button("Read from C").click();
   await page.evaluate(() => window.netsplit.play());
   await skip.click();

@@ -289,13 +289,19 @@ test("a scene of a hundred dots has a legend", async ({ page }) => {
 });
 
 test("an optional scene can be skipped, but not in the child's story", async ({ page }) => {
-  const lesson = scenesOf("microservices");
-  const number = lesson.scenes.findIndex(({ isOptional }) => isOptional) + 1;
+  const lesson = scenesOf("sharding");
+  const told = lesson.child!.scenes;
+  const number =
+    lesson.scenes.findIndex(({ isOptional }, i) => isOptional && !told[i]!.skipped) + 1;
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await visit(page, `#/microservices?scene=${number}.1`);
+  await visit(page, `#/sharding?scene=${number}.1`);
   const reader = new Reader(page);
-  await expect(reader.text).toContainText(/Scene \d+ of \d+ · Optional/);
+  await expect(reader.text).toContainText(`Scene ${number} of ${lesson.scenes.length} · Optional`);
+  await reader.setLevel("Like I’m five");
+  await expect(reader.text).toContainText(told[number - 1]!.title);
+  await expect(reader.text).not.toContainText("Optional");
+  await reader.setLevel("Student");
+  await reader.goTo("sharding", `${number}.1`);
   await reader.button("Skip it").click();
   await reader.waitForBeat(beat(lesson, number + 1, 1).caption);
-  expect(lesson.child!.scenes.filter(({ isOptional }) => isOptional)).toEqual([]);
 });
