@@ -160,7 +160,7 @@ export const scenario = lesson({
     ),
     Compensate: "Canceling",
     "Refunded.": "Oh well.",
-    "A repeat!": "You just asked!",
+    "A repeat!": "You again?",
     "left behind": "wasted",
     "bookings left behind": "wasted bookings",
   },
