@@ -383,9 +383,12 @@ function Picture(props: Props) {
         rx={14}
         style={{ fill: isForChild ? SCENERY.sky : SCENERY.wall }}
       />
-      <At x={cx - ix - 8} y={cy - iy}>
-        <TownMap width={2 * ix + 16} height={2 * iy + 16} />
-      </At>
+      {/* On a phone, the map's blocks are too small to read and only clutter the arrows. */}
+      {width > 500 && (
+        <At x={cx - ix - 8} y={cy - iy}>
+          <TownMap width={2 * ix + 16} height={2 * iy + 16} />
+        </At>
+      )}
       {!isFew && <Tally {...props} />}
       {player && (
         <At x={cx} y={22}>
@@ -398,7 +401,13 @@ function Picture(props: Props) {
         const isHidden = deciding !== null && deciding !== fan.id;
         return (
           <At key={fan.id} x={x} y={y} opacity={isBystander(fan.id) ? 0.75 : 1}>
-            <FanWithPhone fan={fan} audience={facts} size={size} isHidden={isHidden} />
+            <FanWithPhone
+              fan={fan}
+              audience={facts}
+              size={size}
+              isHidden={isHidden}
+              isCrowded={!isFew && width <= 500}
+            />
             {isFew && !isHidden && (
               <Chip
                 y={size / 2 + 29}

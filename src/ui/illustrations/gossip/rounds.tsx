@@ -66,7 +66,9 @@ function Chart({
   hasPhases,
 }: PictureProps<Rounds> & { hasPhases: boolean }) {
   const isWide = width > 500;
-  const left = isWide ? 76 : 6;
+  // A narrow chart has room to name its rows only if it has few columns.
+  const hasRowNames = isWide || total <= 20;
+  const left = isWide ? 76 : hasRowNames ? 58 : 6;
   const step = (width - left - 6) / Math.max(usualFor(total), informed.length);
   const [top, bottom] = [26, height - (hasPhases ? 100 : race ? 24 : 42)];
   const axis = bottom + (race ? 12 : 31);
@@ -75,16 +77,39 @@ function Chart({
   const face = Math.min(0.42 * step, 2 * unit);
   const half = informed.findIndex((count) => 2 * count > total);
   const turn = left + step * (half + 1);
+  const nameSize = isWide ? 15 : 13;
+  // Without a margin for the row names, the axis gives up its first numbers and most of the crowded ones.
+  const hasTick = (round: number) =>
+    hasRowNames || (step * round > 44 && (step > 24 || round % 2 === 0));
   const fits = (count: number, round: number) =>
     8.2 * `${count}`.length < step || (round === informed.length - 1 && count === 0);
   return (
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
-      {isWide && (
+      {hasRowNames ? (
         <g>
-          <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" />
-          {!race && <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} />}
+          <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" size={nameSize} />
+          {!race && (
+            <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} size={nameSize} />
+          )}
           <Text x={8} y={axis} text="Round" anchor="start" hue="gray" size={13} />
+        </g>
+      ) : (
+        <g>
+          <Text x={8} y={axis} text="Round" anchor="start" hue="gray" size={13} />
+          {total > 100 && half > 0 && (
+            <>
+              <Text x={turn + step} y={14} text="Not yet:" anchor="end" hue="orange" size={13} />
+              <Text
+                x={turn - 3.6 * step}
+                y={bottom + 12}
+                text="know"
+                anchor="start"
+                hue={KNOWS}
+                size={13}
+              />
+            </>
+          )}
         </g>
       )}
       {informed.map((count, round) => {
@@ -133,7 +158,7 @@ function Chart({
                 <Text y={bottom + 12} text={`${count}`} hue={KNOWS} size={size} />
               </Explained>
             )}
-            <Text y={axis} text={`${round}`} hue="gray" size={13} />
+            {hasTick(round) && <Text y={axis} text={`${round}`} hue="gray" size={13} />}
           </At>
         );
       })}

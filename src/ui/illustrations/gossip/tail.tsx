@@ -59,9 +59,9 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
             <Chip
               x={-pitch / 2}
               y={2.9 * size}
-              text={`${Math.round((100 * count) / piles[i - 1]!.count)}%${width > 500 ? " left" : ""}`}
+              text={`${Math.round((100 * count) / piles[i - 1]!.count)}% left`}
               hue="orange"
-              points="right"
+              points={width > 500 ? "right" : undefined}
               size={size}
             />
           )}

@@ -13,6 +13,7 @@ import {
   SCENERY,
   SHADOW,
   SURFACE,
+  Text,
   tint,
   useEnvironment,
   type Mood,
@@ -39,10 +40,12 @@ interface FanProps {
   readonly size: number;
   /** Hides the fan's state, which the learner's node can't know. */
   readonly isHidden?: boolean;
+  /** Leaves the tag off the name of a fan who has no news, so that the others stand out. */
+  readonly isCrowded?: boolean;
 }
 
 /** Draws a fan, centered on the origin. An infective fan glows and holds the phone high, and a removed one lowers it. */
-export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps) {
+export function FanWithPhone({ fan, audience, size, isHidden = false, isCrowded }: FanProps) {
   const { you, isForChild } = useEnvironment();
   const { id, news } = fan;
   const state = isHidden ? "susceptible" : fan.state;
@@ -95,13 +98,17 @@ export function FanWithPhone({ fan, audience, size, isHidden = false }: FanProps
         ) : (
           <Mark kind="cross" x={0.45 * size} y={0.1 * size} />
         ))}
-      <Chip
-        y={size / 2 + 6}
-        text={you === id ? "You" : id}
-        hue={mood === "sad" ? "bad" : hue}
-        look={state === "down" && !isForChild ? "gone" : look}
-        size={13}
-      />
+      {isCrowded && state === "susceptible" && mood !== "sad" ? (
+        <Text y={size / 2 + 9} text={id} hue="gray" size={13} />
+      ) : (
+        <Chip
+          y={size / 2 + 6}
+          text={you === id ? "You" : id}
+          hue={mood === "sad" ? "bad" : hue}
+          look={state === "down" && !isForChild ? "gone" : look}
+          size={13}
+        />
+      )}
     </Clickable>
   );
 }
