@@ -38,7 +38,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "The number on a note. No two tries have the same number, and a bigger one beats a smaller one.",
     expert:
-      "The number that orders proposals. Proposers use disjoint sets of numbers and never reuse one, so each number stands for one value.",
+      "The number that orders proposals. Proposers use disjoint sets of numbers and never reuse one, so no number is used for two values.",
     related: ["promise", "term"],
   },
   {

@@ -294,6 +294,8 @@ function Picture(props: PictureProps<Factory>) {
           // Naming only one of two different reports would favor it.
           if (new Set(reports.map(({ label }) => label)).size > 1) return null;
           const last = reports.at(-1) ?? own.at(-1);
+          // The slates and the proposer's status already show a yes that has arrived.
+          if (last?.fate === "arrived" && isYes(last)) return null;
           return (
             last && (
               <Chip

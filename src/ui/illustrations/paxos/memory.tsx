@@ -117,7 +117,13 @@ function Picture({ facts, width, height }: PictureProps<Memory>) {
             hue={report ? "good" : "bad"}
             size={size}
           />
-          <Head id="p2" x={0.25 * pitch} y={4} size={0.9 * slot} />
+          <Head
+            id="p2"
+            x={0.25 * pitch}
+            y={4}
+            size={0.9 * slot}
+            mood={report ? undefined : "worried"}
+          />
         </At>
       ),
     },

@@ -140,7 +140,6 @@ function statusOf(
   needed: number,
   hasBallots: boolean,
 ): string {
-  if (state === "down") return "crashed";
   if (state === "backingOff") return "backing off";
   if (state === "done") return `It’s ${proposal}!`;
   if (state === "accepting") return `${proposal}: ${yeses} of ${needed}`;
@@ -188,7 +187,9 @@ function Notepad({
                 width={width - 6}
                 height={pitch - 2}
                 rx={4}
-                style={{ fill: accepted.value === proposal ? SCENERY.sun : tint("bad", 0.35) }}
+                style={{
+                  fill: accepted.value === proposal ? tint("orange", 0.3) : tint("bad", 0.35),
+                }}
               />
             )}
             <Explained
@@ -253,6 +254,11 @@ export function Partner({
     return isRejected && state !== "done" ? "worried" : undefined;
   };
   const hand = 0.5 * size;
+  // Empty reports no longer matter once the proposer is done.
+  const hasNotes =
+    state === "done"
+      ? proposer.highest !== null
+      : state !== "backingOff" && proposer.promises.length > 0;
   return (
     <>
       <Clickable
@@ -268,7 +274,7 @@ export function Partner({
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.3 * size} />}
         <Text y={-size / 2 - 10} text={id === you ? "You" : id} />
       </Clickable>
-      {!isHidden && (
+      {!isHidden && !isDown && (
         <>
           {fruit && <Fruit value={fruit} x={hand} y={0.22 * size} size={0.42 * size} />}
           {hasBallots && ballot > 0 && (
@@ -297,7 +303,7 @@ export function Partner({
               size={13}
             />
           </Explained>
-          {pad > 0 && hasBallots && state !== "backingOff" && proposer.promises.length > 0 && (
+          {pad > 0 && hasBallots && hasNotes && (
             <At y={size / 2 + 30}>
               <Notepad proposer={proposer} width={pad} />
             </At>

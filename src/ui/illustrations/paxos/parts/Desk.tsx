@@ -13,7 +13,7 @@ import { chipOf } from "./Wire.tsx";
 
 /** Maps each choice's label to its emblem. */
 const EMBLEMS = {
-  "Promise ballot 2": "handshake",
+  "Promise 2": "handshake",
   "Reject it": "wastebasket",
   "Wait for fig first": "inbox-tray",
   "Accept fig": "memo",
@@ -26,7 +26,7 @@ const EMBLEMS = {
 /** Lists the choices of each decision, and the start of the label of the message that it's about. */
 const DECISIONS: readonly { about: string; labels: (keyof typeof EMBLEMS)[] }[] = [
   { about: "accept 1", labels: ["Accept fig", "Reject it"] },
-  { about: "prepare 2", labels: ["Promise ballot 2", "Reject it", "Wait for fig first"] },
+  { about: "prepare 2", labels: ["Promise 2", "Reject it", "Wait for fig first"] },
   { about: "accept 2", labels: ["Reply to Bob", "Save it to disk"] },
   { about: "prepare 3", labels: ["Reject it", "Just promise", "Promise, report kiwi"] },
 ];
