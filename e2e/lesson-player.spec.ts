@@ -302,6 +302,30 @@ test("an optional scene can be skipped, but not in the child's story", async ({ 
   await expect(reader.text).not.toContainText("Optional");
   await reader.setLevel("Student");
   await reader.goTo("sharding", `${number}.1`);
+  // The next scene is optional too, so one click skips both.
+  await expect(reader.text).toContainText(`Scenes ${number} and ${number + 1} go beyond`);
+  await reader.button("Skip them").click();
+  await reader.waitForBeat(beat(lesson, number + 2, 1).caption);
+  await reader.goTo("sharding", `${number + 1}.1`);
   await reader.button("Skip it").click();
-  await reader.waitForBeat(beat(lesson, number + 1, 1).caption);
+  await reader.waitForBeat(beat(lesson, number + 2, 1).caption);
+  await reader.goTo("sharding", "start");
+  await expect(reader.text).toContainText(/About \d+ minutes \(\d+ optional\)/);
+});
+
+test("a practice question leads to the scene that teaches it, and Back returns", async ({
+  page,
+}) => {
+  const lesson = scenesOf("sharding");
+  const index = lesson.exam.findIndex(({ scene }) => lesson.scenes[scene ?? -1]?.isOptional);
+  const number = lesson.exam[index]!.scene! + 1;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page, "#/sharding?scene=end");
+  const reader = new Reader(page);
+  const question = reader.text.locator("details").nth(index);
+  await question.getByText("From an optional scene").click();
+  await question.getByRole("link", { name: `Review scene ${number}` }).click();
+  await reader.waitForBeat(beat(lesson, number, 1).caption);
+  await page.goBack();
+  await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
 });

@@ -72,5 +72,9 @@ export function estimateMinutes(track: Track): number {
 
 /** Returns the lesson with its length on its opening card. */
 export function withMinutes(lesson: SceneLesson): SceneLesson {
-  return { ...lesson, opening: { ...lesson.opening, minutes: estimateMinutes(lesson) } };
+  const minutes = estimateMinutes(lesson);
+  const required = lesson.scenes.filter(({ isOptional }) => !isOptional);
+  const optionalMinutes = minutes - estimateMinutes({ ...lesson, scenes: required });
+  const length = { minutes, ...(optionalMinutes > 0 && { optionalMinutes }) };
+  return { ...lesson, opening: { ...lesson.opening, ...length } };
 }

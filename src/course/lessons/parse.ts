@@ -16,7 +16,6 @@
  */
 import type {
   Beat,
-  ExamQuestion,
   LessonScene,
   Hint,
   SceneLesson,
@@ -28,6 +27,7 @@ import type {
 import { parseDuration, formatDuration, type Micros } from "../../sim/time.ts";
 import { childTrack, type Story } from "./child.ts";
 import { LessonError } from "./error.ts";
+import { parseExam } from "./exam.ts";
 import { parseForecast } from "./forecast.ts";
 import {
   applyDirectives,
@@ -360,19 +360,6 @@ const LECTURE = "For the lecture";
 /** The titles of the sections that aren't scenes. */
 export const NOT_SCENES = [OPENING, REMEMBER, EXAM, LECTURE, PSEUDOCODE];
 
-/** Parses the practice questions. A bold paragraph is a question, and everything up to the next one is its answer. */
-function parseExam({ body }: Section): readonly ExamQuestion[] {
-  const starts = body.flatMap((node, i) =>
-    node.type === "paragraph" && node.children![0]?.type === "strong" && node.children!.length === 1
-      ? [i]
-      : [],
-  );
-  return starts.map((at, i) => ({
-    question: renderHtml(body[at]!.children![0]!.children!),
-    answer: renderHtml(body.slice(at + 1, starts[i + 1] ?? body.length)),
-  }));
-}
-
 /**
  * Returns the lesson steps (beats) to show in a lecture. They come from the lecture table's “Play” column, such as
  * `1.1, 1.3` or `2.1 to 3.2`. If there's no table, returns all steps.
@@ -437,7 +424,7 @@ function studentTrack(whole: Section, readRun: ReadRun): SceneLesson {
     question: renderHtml(whole.body.slice(0, start)),
     scenes: spreadAnswers(scenes),
     remember: renderHtml(remember.body),
-    exam: parseExam(exam),
+    exam: parseExam(exam, scenes.length),
     lecture: lecture ? renderHtml(lecture.body) : null,
     playList: parsePlayList(lecture, scenes),
     opening: parseOpening(opening, whole.body.slice(0, start), "student"),

@@ -63,6 +63,8 @@ export interface Opening {
   readonly caption: string;
   /** The time that reading and watching take, without the exercises. */
   readonly minutes: number;
+  /** How many of those minutes the optional scenes take. It's missing if that's none. */
+  readonly optionalMinutes?: number;
   readonly problem: Html;
   /** Who takes part. `nodes` is empty for something that isn't a node, such as a stored value. */
   readonly cast: readonly { readonly nodes: readonly NodeId[]; readonly text: Html }[];
@@ -80,6 +82,8 @@ export interface PseudocodeLine {
 export interface ExamQuestion {
   readonly question: Html;
   readonly answer: Html;
+  /** The 0-based index of the scene that teaches the answer, or null if none does. A custom lesson doesn't have to say. */
+  readonly scene?: number | null;
 }
 
 /** The scripted simulation run that a scene of a lesson plays. */

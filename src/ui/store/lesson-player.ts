@@ -202,10 +202,12 @@ export class LessonPlayer {
     else if (this.state.getState().role) await this.restore();
   }
 
-  /** Returns the URL hash of the current position, with any captions. A lecturer's link also includes the presentation settings. */
-  link(audience: "lecturer" | "class"): string {
-    const { id, lesson, scene, part, playList, captions, exercise, role, challenge } =
-      this.state.getState();
+  /**
+   * Returns the URL hash of a position, which defaults to the current one, with any captions. A lecturer's link also
+   * includes the presentation settings.
+   */
+  link(audience: "lecturer" | "class", { scene, part }: Position = this.state.getState()): string {
+    const { id, lesson, playList, captions, exercise, role, challenge } = this.state.getState();
     if (id === null || !lesson) return this.lab.loader.address;
     const { presenter: present, level, lecture, embed } = this.lab.page.getState();
     const at = challenge ? FINAL_CHALLENGE : formatPosition(lesson, { scene, part });

@@ -33,14 +33,7 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
         <EarlierButton />
       </p>
       <h2>{title}</h2>
-      {isOptional && part === 0 && (
-        <p className={styles.optional}>
-          This scene goes beyond the basics.{" "}
-          <button type="button" onClick={() => void player.goTo(scene + 1)}>
-            Skip it
-          </button>
-        </p>
-      )}
+      {isOptional && part === 0 && <SkipOffer lesson={lesson} scene={scene} />}
       {startsWithWatch && (
         <div className={styles.cue} data-playing={!settled}>
           {watch}
@@ -54,6 +47,23 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
       </div>
       {beat.isPuzzle && <PuzzleStar scene={scene} />}
     </>
+  );
+}
+
+/** Offers to skip an optional scene, along with any optional scenes that directly follow it. */
+function SkipOffer({ lesson, scene }: { readonly lesson: SceneLesson; readonly scene: number }) {
+  const player = useLessonPlayer();
+  let next = scene;
+  while (lesson.scenes[next]?.isOptional) next++;
+  const count = next - scene;
+  return (
+    <p className={styles.optional}>
+      {count > 1 ? `Scenes ${scene + 1} ${count > 2 ? "to" : "and"} ${next} go` : "This scene goes"}{" "}
+      beyond the basics.{" "}
+      <button type="button" onClick={() => void player.goTo(next)}>
+        Skip {count > 1 ? "them" : "it"}
+      </button>
+    </p>
   );
 }
 

@@ -9,7 +9,9 @@ import { usePage } from "../../components/lab-context.ts";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { OnRealSystem } from "../recording/OnRealSystem.tsx";
 import { SandboxLink } from "../sandbox/examples/lazy.ts";
-import styles from "./Scenes.module.css";
+import styles from "./EndOfLesson.module.css";
+import { PracticeQuestions } from "./PracticeQuestions.tsx";
+import paneStyles from "./Scenes.module.css";
 import { Text } from "./Text.tsx";
 import { Pseudocode } from "../pseudocode/Pseudocode.tsx";
 import { useIsChildTrack } from "./use-lesson-player.ts";
@@ -35,7 +37,7 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
   const next = id === null || isOnPath ? null : lessonAfter(lessons, done, id);
   return (
     <>
-      <p className={styles.where}>{lesson.title}</p>
+      <p className={paneStyles.where}>{lesson.title}</p>
       <h2>Key takeaways</h2>
       <Text html={lesson.remember} />
       {id !== null && (
@@ -55,15 +57,7 @@ export function EndOfLesson({ lesson }: { readonly lesson: SceneLesson }) {
         </>
       )}
       {id !== null && !child && <OnRealSystem lesson={id} />}
-      {lesson.exam.length > 0 && <h2>Practice questions</h2>}
-      {lesson.exam.map(({ question, answer }) => (
-        <details key={question} className={styles.exam}>
-          <summary>
-            <Text html={question} />
-          </summary>
-          <Text html={answer} />
-        </details>
-      ))}
+      <PracticeQuestions lesson={lesson} />
       {id !== null && !child && (
         <p>
           <a className={styles.further} href={linkToReference(id)}>

@@ -14,7 +14,7 @@ const INTRODUCTION_STEP = 2_500;
  * one the learner points at.
  */
 export function OpeningCard({
-  opening: { minutes, caption, problem, cast, knowFirst },
+  opening: { minutes, optionalMinutes, caption, problem, cast, knowFirst },
 }: {
   readonly opening: Opening;
 }) {
@@ -36,6 +36,7 @@ export function OpeningCard({
     <>
       <p className={styles.where}>
         About {minutes} {minutes === 1 ? "minute" : "minutes"}
+        {optionalMinutes && ` (${optionalMinutes} optional)`}
       </p>
       <h2>Before you start</h2>
       {hasCaption && <p className={styles.caption}>{caption}</p>}

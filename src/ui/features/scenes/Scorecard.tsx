@@ -8,6 +8,7 @@ import { isCustomLesson } from "../../store/lesson-loader.ts";
 import { linkToLab } from "../../store/routes.ts";
 import { Medal, MEDALS, useBestMedal } from "../final-challenge/Medal.tsx";
 import { Album } from "../wins/Album.tsx";
+import { describeScore } from "./score-text.ts";
 import styles from "./Scorecard.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
@@ -26,12 +27,16 @@ export function Scorecard() {
   const lab = useLab();
   const isEmbedded = usePage((page) => page.embed !== null);
   const stars = useStars();
+  const scenes = useStore(useLessonPlayer().state, (state) => state.lesson?.scenes);
   if (stars.length === 0) return null;
   const tally = (what: string): string => {
     const own = stars.filter((star) => star.what === what);
     return `${own.filter(({ earned }) => earned).length} of ${own.length}`;
   };
   const earned = stars.filter((star) => star.earned).length;
+  const { headline, note } = describeScore(
+    stars.map((star) => ({ ...star, isOptional: scenes?.[star.scene]?.isOptional === true })),
+  );
   const openLab = async (): Promise<void> => {
     // The learner has just learned to read the lesson's picture, so the lab starts with it.
     lab.page.setState({ prefersPicture: true });
@@ -56,7 +61,8 @@ export function Scorecard() {
             />
           ))}
         </p>
-        <p className={styles.total}>{summaryOf(earned, stars.length)}</p>
+        <p className={styles.total}>{headline}</p>
+        {note && <p>{note}</p>}
         <dl>
           {Object.entries(TALLIES)
             .filter(([what]) => stars.some((star) => star.what === what))
@@ -92,9 +98,4 @@ function ChallengeOffer() {
       </span>
     </button>
   );
-}
-
-function summaryOf(earned: number, total: number): string {
-  if (earned === 0) return "You’ve finished the lesson. Ready to earn some stars?";
-  return earned === total ? "You earned every star!" : `You earned ${earned} of ${total} stars.`;
 }

@@ -20,7 +20,7 @@ export function Album() {
     <ul className={styles.album} aria-label="Exercises">
       {exercises.map(({ scene, earned }) => {
         const photo = earned ? findPhoto(photoKey(id, scene, isChild)) : undefined;
-        const { title, turn, rolePlay } = lesson?.scenes[scene] ?? {};
+        const { title, turn, rolePlay, isOptional } = lesson?.scenes[scene] ?? {};
         return (
           <li key={scene}>
             <button
@@ -34,6 +34,7 @@ export function Album() {
                 {!earned && <span>{plainText((turn ?? rolePlay)?.task ?? "")}</span>}
               </span>
               {title}
+              {isOptional && " (optional)"}
               <span className="hidden"> ({earned ? "solved" : "not solved yet"})</span>
             </button>
           </li>

@@ -1,4 +1,5 @@
 /** Turns a line that the user drew on an illustration into a partition. */
+import { listOf } from "../../../../sim/text/plural.ts";
 import { linked, type Manifest } from "../../../../worker/messages/manifest.ts";
 import { splitBy, type Box, type Point } from "../../../illustrations/kit/strokes.ts";
 
@@ -83,7 +84,6 @@ export function noteOnBridges(
   if (bridges.length === 0) return null;
   if (bridges.length === 1)
     return `${bridges[0]} isn’t in the picture, so it stays connected to both sides.`;
-  const names =
-    bridges.length > 3 ? `${bridges.length} nodes` : new Intl.ListFormat("en-US").format(bridges);
+  const names = bridges.length > 3 ? `${bridges.length} nodes` : listOf(bridges);
   return `${names} aren’t in the picture, so they stay connected to both sides.`;
 }
