@@ -146,7 +146,7 @@ export const lab: LabGuide = {
     {
       done: "pause then resume",
       text: {
-        five: "Right-click the child whose turn it is, and pause them so they freeze. Resume later. Is it still their turn?",
+        five: "Right-click the child whose turn it is, and pick “Freeze.” Unfreeze them later. Is it still their turn?",
         student:
           "Right-click the lock holder and pause it until someone else has the lock. What does it do when you resume it?",
       },

@@ -55,9 +55,9 @@ export const lab: LabGuide = {
       settings: { failover: "by-hand" },
       down: "server",
       text: {
-        five: "The ranger won’t pick a new keeper until someone asks. Right-click a kid to send that request.",
+        five: "The ranger won’t pick a new keeper until someone asks. If the keeper is asleep, the kids have to wait.",
         student:
-          "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client and send a failover request to promote a backup.",
+          "Failover is manual, so the operator only raises an alarm if the primary is unreachable. Right-click a client, choose Inspect, and send a failover request to promote a backup.",
         expert:
           "Detection is automatic, but promotion isn’t. That avoids needless failovers and adds a person’s response time to every outage.",
       },

@@ -1,6 +1,7 @@
 /** Lists the moves that an exercise allows on a node, link, or message. */
 import type { Exercise } from "../../lessons/catalog/lesson-scenes.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { CHILD_LABELS } from "./child-actions.ts";
 import type { LessonPlayerDependencies } from "./lesson-session.ts";
 import { actionsFor, type MenuAction } from "./menu-actions.ts";
 import type { Run } from "./run.ts";
@@ -31,19 +32,6 @@ export interface Playing {
   /** In an unsolved, untimed exercise: the run as it opened, and the script lines of the learner's moves. */
   readonly restart?: { readonly run: Run; readonly made: readonly string[] };
 }
-
-const CHILD_LABELS: Partial<Record<MenuAction["type"], string>> = {
-  crash: "Send to bed",
-  restart: "Wake up",
-  pause: "Freeze",
-  resume: "Unfreeze",
-  cut: "Snip this line",
-  heal: "Fix this line",
-  stall: "Make messages wait",
-  deliver: "Make it arrive now",
-  drop: "Make it disappear",
-  duplicate: "Copy it",
-};
 
 /** Returns the moves on a target. A click makes the only one, or opens a menu of them. */
 export function movesFor(target: Target, run: Run, playing: Playing): readonly MenuAction[] {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { PacketFrame, NodeFrame } from "../../worker/messages/frame.ts";
 import type { Manifest } from "../../worker/messages/manifest.ts";
+import { actionsForChild } from "./child-actions.ts";
 import { actionsFor } from "./menu-actions.ts";
 import { listHeldItems } from "./held-items.ts";
 import { emptyRun, type Run } from "./run.ts";
@@ -48,6 +49,31 @@ const nodes = (...all: NodeFrame[]) => new Map(all.map((one) => [one.id, one]));
 const packets = (...all: PacketFrame[]) => new Map(all.map((one) => [one.id, one]));
 const lines = (...args: Parameters<typeof actionsFor>) =>
   actionsFor(...args).map((action) => action.line);
+
+describe("a child's menu", () => {
+  const labels = (...args: Parameters<typeof actionsFor>) =>
+    actionsForChild(actionsFor(...args)).map((action) => action.label);
+  const withTcp = { ...manifest, stalls: true };
+
+  test("uses the stories' words for a node, and leaves out its timers", () => {
+    const n1 = { type: "node", id: "n1" } as const;
+    expect(labels(n1, run(), withTcp)).toEqual([
+      "Send to bed",
+      "Freeze",
+      "Slow down",
+      "Snip all their lines",
+    ]);
+    const down = run({ nodes: nodes(node("n1", { status: "crashed" })) });
+    expect(labels(n1, down, withTcp)).toEqual(["Wake up", "Snip all their lines"]);
+  });
+
+  test("treats a link as a whole, and can release messages that were held", () => {
+    const link = { type: "link", from: "n1", to: "n2" } as const;
+    expect(labels(link, run(), withTcp)).toEqual(["Snip this line"]);
+    const held = run({}, { held: [{ from: "n1", to: "n2" }] });
+    expect(labels(link, held, withTcp)).toEqual(["Snip this line", "Let the messages go"]);
+  });
+});
 
 describe("menu actions", () => {
   test("depend on whether a node is up, paused, or crashed", () => {

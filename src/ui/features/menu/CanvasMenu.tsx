@@ -1,5 +1,6 @@
 import { ChartGantt, ScanSearch, SlidersHorizontal, Spline } from "lucide-react";
 import { useLayoutEffect, useRef } from "react";
+import { actionsForChild } from "../../store/child-actions.ts";
 import { actionsFor } from "../../store/menu-actions.ts";
 import type { Menu, MenuItem } from "../../store/slices/selection.ts";
 import type { Target } from "../../store/target.ts";
@@ -28,12 +29,14 @@ function OpenMenu({ target, at, custom }: Menu) {
   const run = usePage((page) => page.shown);
   const manifest = usePage((page) => page.manifest);
   const inLesson = usePage((page) => page.route.type === "scenes");
+  const isChild = usePage((page) => page.level === "five");
   const canInspect = usePage((page) => inLesson || (!page.presenter && page.embed === null));
   const list = useRef<HTMLDivElement>(null);
   // Whether the user has pressed inside the menu. The tap that opens the menu ends with a click event, which must not
   // activate the item that appears under the finger.
   const pressed = useRef(false);
-  const actions = (manifest && !custom ? actionsFor(target, run, manifest) : []).map(
+  const available = manifest && !custom ? actionsFor(target, run, manifest) : [];
+  const actions = (isChild ? actionsForChild(available) : available).map(
     ({ line, ...action }): MenuItem => ({
       ...action,
       run: () => void lab.interventions.tryIntervene(line),
@@ -44,8 +47,10 @@ function OpenMenu({ target, at, custom }: Menu) {
     label: "Inspect",
     run: () => (inLesson ? lab.selection.select(target) : lab.selection.inspect(target)),
   };
-  const groups = custom?.groups ?? [canInspect ? [...actions, inspect] : actions];
-  const title = custom?.title ?? nameOf(target);
+  // The inspector's fields have no wording for a child, who gets it only when the menu would otherwise be empty.
+  const offersInspect = canInspect && (!isChild || actions.length === 0);
+  const groups = custom?.groups ?? [offersInspect ? [...actions, inspect] : actions];
+  const title = custom?.title ?? nameOf(target, isChild);
 
   useLayoutEffect(() => {
     const element = list.current;
@@ -126,7 +131,8 @@ function OpenMenu({ target, at, custom }: Menu) {
   );
 }
 
-function nameOf(target: Target): string {
+function nameOf(target: Target, isChild: boolean): string {
   if (target.type === "link") return `${target.from} – ${target.to}`;
-  return target.type === "message" ? `m${target.id}` : String(target.id);
+  if (target.type !== "message") return String(target.id);
+  return isChild ? "This message" : `m${target.id}`;
 }
