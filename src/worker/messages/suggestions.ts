@@ -12,7 +12,9 @@ export function namesMissingNode(
   { nodes, names = {} }: Pick<Manifest, "nodes" | "names">,
 ): boolean {
   const present = new Set(nodes.map(({ id }) => names[id]));
-  const words = ` ${text.student} `.replaceAll(/[^\p{L}\d]+/gu, " ");
+  let words = ` ${text.student} `.replaceAll(/[^\p{L}\d]+/gu, " ");
+  // “Broker 1” is a node that's present, even if a missing node is called “Broker.”
+  for (const name of present) if (name?.includes(" ")) words = words.replaceAll(` ${name} `, " ");
   // Keys have display names too, but only the nodes' names are capitalized.
   return Object.entries(names)
     .filter(([, name]) => /^\p{Lu}/u.test(name) && !present.has(name))

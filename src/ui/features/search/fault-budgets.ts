@@ -1,5 +1,5 @@
 /** The UI text for each type of fault that the counterexample search can inject. */
-import { plural } from "../../../sim/text/plural.ts";
+import { listOf, plural } from "../../../sim/text/plural.ts";
 import type { FaultBudget } from "../../../worker/messages/searching.ts";
 
 export interface FaultBudgetInfo {
@@ -84,7 +84,5 @@ export function describeFaultBudget(budget: FaultBudget): string {
   const parts = FAULT_BUDGETS.filter(({ key }) => budget[key] > 0).map(({ key, text }) =>
     text(budget[key]),
   );
-  const last = parts.pop();
-  if (last === undefined) return "no faults or extra requests";
-  return `at most ${new Intl.ListFormat("en-US").format([...parts, last])}`;
+  return parts.length === 0 ? "no faults or extra requests" : `at most ${listOf(parts)}`;
 }
