@@ -202,6 +202,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isOpen = deciding === null && !facts.isClosed;
   const hasOperatorLabels =
     !isPlain && !callsOf("op").some(({ label }) => label.endsWith("is primary"));
+  // A client's phone already shows a reply that has arrived, and a short wire has room only for “Saved.”
+  const isWorthNaming = ({ fate, label }: Traveler) =>
+    fate !== "arrived" && (width > 500 || label === "done");
   const verdict = isOpen
     ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
     : CLOSED;
@@ -339,7 +342,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               }
               to={[left - 3, row(j) + 10 * (i - 1)]}
               messages={calls}
-              hasLabel={!isLab && (id !== "op" || hasOperatorLabels)}
+              hasLabel={!isLab && (id === "op" ? hasOperatorLabels : calls.some(isWorthNaming))}
               hasCrown
               size={size}
             />

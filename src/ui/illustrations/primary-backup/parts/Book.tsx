@@ -289,7 +289,15 @@ export function Book({
         ) : (
           <Mark kind="cross" x={4} y={top + 3} size={24} />
         ))}
-      {status && <Chip x={(width + spine) / 2} y={-top + 6} look="solid" size={13} {...status} />}
+      {status && (
+        <Chip
+          x={(width + spine) / 2}
+          y={-top + (width > 200 ? 6 : -1)}
+          look="solid"
+          size={13}
+          {...status}
+        />
+      )}
     </Clickable>
   );
 }
