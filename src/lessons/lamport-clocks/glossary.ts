@@ -39,7 +39,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Everyone reads the same cards in the same order.",
     expert:
-      "A broadcast whose messages all correct processes deliver in one order. With crashes it is equivalent to consensus (Chandra and Toueg 1996).",
+      "A broadcast whose messages all correct processes deliver in one order. With crashes, it’s equivalent to consensus (Chandra and Toueg 1996).",
     related: ["replicated-state-machine", "consensus", "lamport-clock"],
   },
 ];

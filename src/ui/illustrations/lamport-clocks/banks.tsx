@@ -67,6 +67,9 @@ function Room(props: Props) {
   const { counter, people, size, xOf } = placesOf(props);
   const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
+  // The outer wire is left out beside a queue, where only the mail to the queue's owner is drawn.
+  if (!props.facts.queue)
+    wires.push(`M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`);
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
@@ -74,7 +77,7 @@ function Room(props: Props) {
 
       <path d={`M0 ${counter} H${width}`} strokeWidth={2.5} style={{ stroke: EDGE }} />
       <path
-        d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
+        d={wires.join(" ")}
         strokeWidth={2.5}
         strokeDasharray="2 7"
         style={{ fill: "none", stroke: FAINT }}

@@ -155,9 +155,9 @@ function Picture(props: PictureProps<null>) {
                   onPress={() => play([...moves, { from: id, to: null }])}
                 >
                   <rect
-                    x={x - radius - 2}
+                    x={x - 2 * radius}
                     y={y - ground / 8}
-                    width={width - x + radius}
+                    width={width - x + 2 * radius}
                     height={ground / 4}
                     fill="transparent"
                   />
@@ -182,6 +182,7 @@ function Picture(props: PictureProps<null>) {
                 onPress={() => play(moves.with(-1, { ...last, to }))}
               >
                 <At x={x} y={y}>
+                  <circle r={radius + 6} fill="transparent" />
                   <Ring radius={radius} />
                   <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
                 </At>

@@ -146,7 +146,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   const isWinner = isOnTarget(stone, facts);
   const remark = remarkOn(stone, facts);
   const font = isLarge ? 15 : 13;
-  // A remark slides sideways to stay clear of the people and the trees.
+  // A remark slides sideways to stay clear of the people and the picture's edge.
   const [x, half] = [pointOf(index)[0], measure(remark ?? "", font) / 2 + 8];
   const shift = Math.max(left + half, Math.min(x, width - 2 * radius - 4 - half)) - x;
   const reading = stone.time + people.find(({ id }) => id === stone.node)!.offset;

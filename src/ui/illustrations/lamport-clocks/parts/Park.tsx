@@ -1,5 +1,5 @@
-/** The park behind a space-time diagram: a lawn, and a trail on which each person's footprints reach up to the present. */
-import { color, Emblem, SCENERY, Scenery } from "../../kit/index.ts";
+/** The park behind a space-time diagram: a lawn, and a trail on which each person's line reaches up to the present. */
+import { color, SCENERY, Scenery } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
@@ -9,12 +9,8 @@ function Trail({
   ...props
 }: TrailProps & { readonly id: string; readonly start: number }) {
   const { radius, xAt, yOf } = layOutTrails(props);
-  const [half, stride, end] = [radius + 5, 0.8 * radius, props.width - 24];
+  const [half, end] = [radius + 5, props.width - 24];
   const now = Math.min(end, xAt(props.time));
-  const footprints = Array.from(
-    { length: Math.floor((now - start) / stride) },
-    (_, i) => `M${start + (i + 0.6) * stride} ${((i % 2) - 0.5) * 0.6 * stride} h${0.35 * stride}`,
-  );
   return (
     <g transform={`translate(0 ${yOf(id)})`}>
       <path
@@ -23,12 +19,11 @@ function Trail({
         style={{ fill: SCENERY.wall, stroke: SCENERY.wood }}
       />
       <path
-        d={footprints.join(" ")}
-        strokeWidth={0.3 * stride}
-        opacity={0.35}
+        d={`M${start} 0 H${Math.max(start, now)}`}
+        strokeWidth={3}
+        opacity={0.5}
         style={{ stroke: color(hueFor(id)) }}
       />
-      <Emblem name="deciduous-tree" x={end} y={-half - 0.6 * radius} size={1.6 * radius} />
     </g>
   );
 }
