@@ -8,7 +8,7 @@ export const terms: readonly Term[] = [
     term: "vector clock",
     also: ["vector time", "vector timestamp"],
     about: TOPIC,
-    eli5: "One number for each friend. It counts how many of the things they did you’ve heard about.",
+    eli5: "One number for each friend. It counts the things you know that friend has done.",
     expert:
       "One counter per process, which counts that process’s events in the causal history. Compared element-wise, vector clocks capture happened-before exactly (Fidge 1988, Mattern 1989).",
     related: ["happened-before", "lamport-clock", "version-vector", "concurrent"],

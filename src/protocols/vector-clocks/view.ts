@@ -45,11 +45,13 @@ function photosOf(versions: readonly Version[]): NonNullable<NodeView["photos"]>
   }));
 }
 
-/** The most entries that leave room for the word “clock.” */
-const MAX_LABELED = 3;
+/** The most characters of a vector that leave room for the word “clock,” or for a child's word for it. */
+const MAX_LABELED = 5;
 
-const clockTag = (vector: Vector): string =>
-  `${Object.keys(vector).length > MAX_LABELED ? "" : "clock "}(${formatVector(vector)})`;
+function clockTag(vector: Vector): string {
+  const entries = formatVector(vector);
+  return `${entries.length > MAX_LABELED ? "" : "clock "}(${entries})`;
+}
 
 /** Names a list by its last item, with an ellipsis in place of any others. */
 const endOf = (items: readonly string[]): string =>

@@ -90,13 +90,8 @@ function Picture({ width, height }: PictureProps<null>) {
           />
         ))}
       </At>
-      <At x={xOf(2)} y={height - font - 4}>
-        <Button
-          label="Check"
-          width={3.2 * cell}
-          height={font + 16}
-          onPress={() => setChecked(true)}
-        >
+      <At x={xOf(2)} y={height - 22}>
+        <Button label="Check" width={3.2 * cell} height={36} onPress={() => setChecked(true)}>
           <Text text="Check" hue="blue" size={font} />
         </Button>
       </At>

@@ -34,25 +34,6 @@ import { formatVector, hueFor, signOf } from "./parts/Vectors.tsx";
 /** A message that takes this long gets a snail, and one that arrives this soon is compared. Both are in µs. */
 const [SLOW, SOON] = [550_000, 450_000];
 
-const FLAGS = ["blue", "orange", "green", "purple", "cyan"] as const;
-
-/** Draws a string of party flags that hangs to the right of its origin. */
-function Bunting({ width }: { readonly width: number }) {
-  const count = Math.floor(width / 20);
-  return (
-    <>
-      <path d={`M0 0 H${width}`} style={{ stroke: EDGE }} />
-      {Array.from({ length: count }, (_, i) => (
-        <path
-          key={i}
-          d={`M${(i * width) / count + 2} 0 h16 l-8 14 Z`}
-          style={{ fill: tint(FLAGS[i % FLAGS.length]!, 0.65) }}
-        />
-      ))}
-    </>
-  );
-}
-
 function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
   const { home, ceiling, size, isLarge } = placesOf(props);
   const who = props.facts.roommates[side]!;
@@ -71,16 +52,11 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
         strokeWidth={2}
         style={{ fill: tint(who.isDown ? "gray" : hueFor(who.id), 0.13), stroke: EDGE }}
       />
-      {isLarge && (
-        <At x={Math.min(xOf(0), xOf(home))} y={3}>
-          <Bunting width={home} />
-        </At>
-      )}
       <At x={xOf(isLarge ? 58 : 32)} y={size / 2 + (isLarge ? 20 : 10)}>
         <Someone who={who} {...props} />
         <Remark who={who} {...props} />
       </At>
-      <At x={xOf(0.74 * home)} y={ceiling / 2 + 4}>
+      <At x={xOf(0.74 * home)} y={ceiling / 2 + (who.versions.length > 1 && !isLarge ? 12 : 4)}>
         <Lists who={who} hasRoom={false} {...props} />
         {isChallenge && who.versions.length === 0 && (
           <>
@@ -201,13 +177,6 @@ function Shop(props: Props) {
 /** A road extends past both ends of its route, so that it reaches under the buildings. */
 const ROAD_ENDS = [-0.42, 1.42];
 
-/** Where the trees stand in the wide picture. */
-const TREES = [
-  [40, 228],
-  [360, 170],
-  [680, 228],
-] as const;
-
 const PAIRS = [
   [0, 1],
   [0, 2],
@@ -307,7 +276,7 @@ function visibleOf({ facts, messages, deciding, time }: Props, isRolePlay: boole
 }
 
 function Picture(all: Props) {
-  const { you, isChallenge } = useEnvironment();
+  const { you } = useEnvironment();
   const isRolePlay = you !== null;
   // After a wrong choice, the shopper compares nothing, but the learner still needs to see the versions.
   const shown =
@@ -338,9 +307,6 @@ function Picture(all: Props) {
           style={{ stroke: SCENERY.sand }}
         />
       ))}
-      {isLarge &&
-        !isChallenge &&
-        TREES.map(([x, y]) => <Emblem key={x} name="deciduous-tree" x={x} y={y} size={54} />)}
       <Tracks {...props} />
       <Home side={1} {...props} />
       <Home side={2} {...props} />

@@ -53,7 +53,7 @@ export function Comparison({ choice, isDecided, width, height }: ComparisonProps
         <Towers
           vector={arriving}
           other={isDecided ? stored : undefined}
-          label={isDecided ? "arrived" : "on its way"}
+          label={isDecided ? "arrived" : "coming"}
           cell={cell}
           block={block}
         />

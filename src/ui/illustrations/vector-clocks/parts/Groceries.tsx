@@ -110,7 +110,7 @@ const STOCK = [
 export function Shelves({ width, height }: { readonly width: number; readonly height: number }) {
   const size = Math.min(36, width / 5);
   return STOCK.map((names, row) => (
-    <At key={row} y={(height * (row + 1)) / 2.4} opacity={0.55}>
+    <At key={row} y={(height * (row + 1)) / 2.4} opacity={0.22}>
       {names.map((name, i) => (
         <Emblem key={name} name={name} x={(width * (i + 0.5)) / 4} y={-size / 2} size={size} />
       ))}
