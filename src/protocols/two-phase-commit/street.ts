@@ -71,6 +71,8 @@ export interface Street {
   readonly isCareless?: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
+  /** Whether the scene is about what the participants have logged. */
+  readonly showsLogs?: boolean;
   /** The nodes that have crashed so far, even if they're running again. The lab leaves this out. */
   readonly crashed?: readonly NodeId[];
   /** In the lab, the nodes can be at different transactions. */
@@ -177,16 +179,17 @@ const titleOf = ({ settings }: World): string =>
   Object.entries(BROKEN_RULES).find(([rule]) => !ruleOn(settings, rule))?.[1] ??
   "Booking the party";
 
-const streetMetric = (id: string, marksView: boolean) =>
+const streetMetric = (id: string, extras: Pick<Street, "marksView" | "showsLogs"> = {}) =>
   withCrashes(id, (world) => ({
     type: "illustration",
     name: "two-phase-commit/street",
-    title: marksView ? "The participants see only what’s in the frame" : titleOf(world),
-    facts: { ...streetOf(world), marksView, isCareless: !ruleOn(world.settings, "unanimity") },
+    title: extras.marksView ? "The participants see only what’s in the frame" : titleOf(world),
+    facts: { ...streetOf(world), ...extras, isCareless: !ruleOn(world.settings, "unanimity") },
   }));
 
-export const street = streetMetric("street", false);
-export const twoWorlds = streetMetric("worlds", true);
+export const street = streetMetric("street");
+export const streetWithLogs = streetMetric("logs", { showsLogs: true });
+export const twoWorlds = streetMetric("worlds", { marksView: true, showsLogs: true });
 
 /** Returns the lab's picture without its name, or null if the street has no room for every participant. */
 export function labPictureOf(

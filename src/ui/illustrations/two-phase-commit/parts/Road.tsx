@@ -12,7 +12,7 @@ const CALLS = ["Hello?", "Please pick up!", "Is this mic on?"];
 const SIGHS = ["Still waiting…", "Still preheating…", "Still tuning…"];
 
 export function Road(props: PictureProps<Street>) {
-  const { shops, log, isDown, hasPeers, needsMajority, isCareless } = props.facts;
+  const { shops, log, isDown, hasPeers, needsMajority, isCareless, crashed } = props.facts;
   const { columns, top, shopHeight, isNarrow } = layoutOf(props.width, props.height);
   const { isForChild, nodeOf, actionOn, isCutEitherWay } = useEnvironment();
   const isSplit = useBorder(props) !== null;
@@ -43,7 +43,8 @@ export function Road(props: PictureProps<Street>) {
         size={isNarrow ? 14 : 22}
       />
     );
-  if (!isDown) return !isForChild && !isCareless && log.length > 0 && <PhaseSigns {...props} />;
+  const isByTheBook = !isCareless && !crashed?.length;
+  if (!isDown) return !isForChild && isByTheBook && log.length > 0 && <PhaseSigns {...props} />;
   const isAsking = props.messages.some(
     ({ label, fate }) => label === "decision?" && fate === "flying",
   );

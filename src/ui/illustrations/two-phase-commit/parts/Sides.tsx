@@ -41,14 +41,16 @@ export function Sides(props: PictureProps<Street>) {
     : [];
   return (
     <At y={top + shopHeight}>
-      <Chip
-        x={(columns[border - 1]! + columns[border]!) / 2}
-        y={14}
-        text="partition"
-        hue="bad"
-        look="solid"
-        size={13}
-      />
+      {!needsMajority && (
+        <Chip
+          x={(columns[border - 1]! + columns[border]!) / 2}
+          y={14}
+          text="partition"
+          hue="bad"
+          look="solid"
+          size={13}
+        />
+      )}
       {sides.map((side) => {
         const [first, last, isMajority] = [side[0]!, side.at(-1)!, 2 * side.length > shops.length];
         return (

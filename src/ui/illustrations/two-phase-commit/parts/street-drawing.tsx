@@ -115,10 +115,9 @@ function Picture(given: PictureProps<Street>) {
   const isSabotage = useIsSabotage(facts);
   const isNarrated = deciding === null && !facts.isLab;
   const isScene = isNarrated && you === null;
-  // In three-phase commit, a shop’s log only repeats its state, unless attempts are numbered.
-  const isPlain =
-    isScene &&
-    (isFull ? facts.isCareless === true || facts.needsMajority === false : !facts.marksView);
+  // A shop’s log usually repeats its state, but it also has the numbers of attempts to decide.
+  const isAttempting = facts.needsMajority && facts.shops.every(({ lock }) => lock !== null);
+  const isPlain = isScene && !facts.showsLogs && !isAttempting;
   return (
     <>
       <Backdrop {...props} />
