@@ -8,6 +8,12 @@ import { scenario } from "./scenario.ts";
 const factsAt = (run: string, seconds: number, id: string) =>
   (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration).facts;
 
+test.each([1.5, 2.5])("in 2PC, a waiting shop is called prepared at %s s", (seconds) => {
+  expect(factsAt("1-committed", seconds, "street")).toMatchObject({
+    shops: [{ state: "committed" }, { state: "prepared" }, { state: "prepared" }],
+  });
+});
+
 test("a partition commits the hall and aborts its peers", () => {
   const lost = { state: "aborted", isMissing: true };
   expect(factsAt("6-split", 3.1, "states")).toMatchObject({

@@ -96,7 +96,14 @@ function backupTally(shops: readonly Shop[], latest: number, world: World): Tall
 
 function threePhaseStreet(world: World, isLab = false): Street {
   const plain = { ...streetOf(world, isLab), hasPeers: true };
-  if (isTwoPhase(world)) return plain;
+  // This lesson uses one name for a 2PC participant’s wait, even after its timeout.
+  if (isTwoPhase(world))
+    return {
+      ...plain,
+      shops: plain.shops.map((shop) =>
+        shop.state === "in doubt" ? { ...shop, state: "prepared" } : shop,
+      ),
+    };
   const shops = plain.shops.map((shop) => withStance(shop, world.node(shop.id), world));
   const coordinator = coordinators.one(world);
   const hasPreCommitted = plain.tx > 0 && coordinator.disk["preCommitted"] === plain.tx;

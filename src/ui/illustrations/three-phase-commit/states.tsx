@@ -50,8 +50,7 @@ const KNOWLEDGE: Partial<Record<ShopState, string>> = {
 const PIECES = ["Balloons: the hall", "Cake: the bakery", "Drum: the band"] as const;
 
 /** Returns the space on which a shop's piece stands. */
-const spaceOf = ({ state }: Shop): ShopState =>
-  state === "in doubt" ? "prepared" : state === "abortable" ? "uncertain" : state;
+const spaceOf = ({ state }: Shop): ShopState => (state === "abortable" ? "uncertain" : state);
 
 /** Draws the guest of honor, who comments on the state of her party. */
 function Commentary({ facts: { shops }, width, height }: PictureProps<States>) {
