@@ -192,8 +192,8 @@ function Picture(props: PictureProps<Airport>) {
       {TO_THE_TAIL.map((label) => (
         <At
           key={label}
-          x={Math.min(xOf(boards.at(-1)!.id), width - 56)}
-          y={bottom - (isLarge ? 18 : 12)}
+          x={Math.min(xOf(boards.at(-1)!.id), width - 62)}
+          y={bottom + (isLarge ? -18 : 22)}
         >
           <Sign label={label} />
         </At>

@@ -120,9 +120,14 @@ export function Display({
         weight={800}
         fill={ink ? "var(--ink)" : SURFACE}
       />
-      {!isHidden && hasVersions && committed && isWide && !isCrowded && (
+      {!isHidden && hasVersions && committed && (isWide || isTrayFull) && !isCrowded && (
         <Explained as="Version: the write’s number, counting from the first">
-          <Chip x={left + 22} y={header + 15} text={`v${committed.seq}`} size={13} />
+          <Chip
+            x={left + (isWide ? 22 : 12)}
+            y={header + 15}
+            text={`v${committed.seq}`}
+            size={13}
+          />
         </Explained>
       )}
       {!isHidden && hasNotice && (
@@ -165,7 +170,7 @@ export function Display({
                     ? sent.length > 0
                       ? "Sent list"
                       : "Sent list: empty"
-                    : width > 60 && sent.length > 0
+                    : width > 80 && sent.length > 0
                       ? "Sent"
                       : ""
               }

@@ -6,6 +6,7 @@ import {
   EDGE,
   Emblem,
   Explained,
+  FAINT,
   Head,
   Link,
   Mark,
@@ -68,14 +69,22 @@ function Clipboard({ chain, width }: ClipboardProps) {
 export function Master({ scene }: SceneProps) {
   const { actionOn, you } = useEnvironment();
   const { deciding, boards, isLab, isUninformed, chain, row, isLarge, xOf, master } = scene;
-  const { flying, isSilent, members, elapsed, overdue } = scene;
+  const { flying, isSilent, members, elapsed, overdue, board } = scene;
+  // In a small picture, each link drops from a shared line, so that its scissors sit above its own server.
+  const portOf = (id: string) => xOf(id) + (isLarge ? 0 : 0.14 * board);
   return (
     <>
-      {" "}
+      {!isLarge && (
+        <path
+          d={`M${master[0]} 43 H${portOf(boards.at(-1)!.id)}`}
+          strokeWidth={2}
+          style={{ stroke: FAINT }}
+        />
+      )}
       {boards.map((one) => {
         const [from, to]: [Point, Point] = [
-          [master[0], 43],
-          [xOf(one.id), row.top],
+          [isLarge ? master[0] : portOf(one.id), 43],
+          [portOf(one.id), row.top],
         ];
         const orders = flying.filter(({ label }) => label.startsWith("chain "));
         const beats = flying.filter(
