@@ -99,7 +99,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         style={{ fill: SCENERY.wall }}
       />
       {!facts.isTimed && deciding === null && <Hills width={width} ground={ground} scale={scale} />}
-      <Storefront width={width} floor={floor} scale={scale} hasShelf={!reason} />
+      <Storefront width={width} floor={floor} scale={scale} hasShelf={isWide && !reason} />
       <path
         d={`M0 ${ground} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
         style={{ fill: facts.isTimed ? SCENERY.grass : SCENERY.stone }}

@@ -20,7 +20,7 @@ export function Storefront({ width, floor, scale, hasShelf }: StorefrontProps) {
   return (
     <>
       {hasShelf && (
-        <At x={width / 2} y={scale < 1 ? 32 : 54} scale={scale < 1 ? 0.5 : 1}>
+        <At x={width / 2} y={54}>
           {(isForChild ? TOYS : GOODS).map((name, i) => (
             <Emblem key={i} name={name} x={42 * (i - 2)} y={-17} size={36} />
           ))}
