@@ -20,7 +20,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "The difference between two clocks at the same moment.",
     expert:
-      "The difference between two clocks’ readings at one instant. Some sources call it the offset. Drift is the rate at which it grows, and its bound is written ε.",
+      "The difference between two clocks’ readings at one instant. Some sources call it the offset. Its bound is often written ε. Drift is the rate at which skew grows.",
     related: ["clock-drift", "wall-clock"],
   },
   {

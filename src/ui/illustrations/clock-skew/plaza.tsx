@@ -48,14 +48,16 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Plaza>) 
         text={`true time ${readout(time)}`}
         size={isWide ? 17 : 13}
       />
-      <Text
-        x={width - 8}
-        y={isWide ? 15 : 10}
-        anchor="end"
-        text={`chart: last ${writes} writes`}
-        size={13}
-        hue="gray"
-      />
+      {isWide && (
+        <Text
+          x={width - 8}
+          y={15}
+          anchor="end"
+          text={`chart: last ${writes} writes`}
+          size={13}
+          hue="gray"
+        />
+      )}
       {facts.shops.map((shop, i) => (
         <At key={shop.id} x={xOf(i)} y={top}>
           <Shop shop={shop} time={time} measures={measures} isHidden={false} />
@@ -93,9 +95,11 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Plaza>) 
         const isSad = nodeOf(id)?.status === "up" && trash.some((one) => one?.lostBy === id);
         return (
           <At key={id} x={xOf(i)}>
-            <At x={aside + (isWide ? 10 : 0)} y={curb - 3}>
-              <Trash discarded={trash[i]!} isSmall />
-            </At>
+            {trash[i]?.lostBy && (
+              <At x={aside + (isWide ? 10 : 0)} y={curb - 3}>
+                <Trash discarded={trash[i]} isSmall />
+              </At>
+            )}
             <At x={-aside} y={clientY}>
               <Clickable
                 subject={{ type: "node", id }}

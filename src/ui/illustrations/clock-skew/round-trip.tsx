@@ -180,7 +180,9 @@ function Picture({ facts, width, height, time, messages }: Props) {
               size={size}
             />
           </At>
-          {(outward !== half || extra > 0) && <ExampleTag x={6} y={13} anchor="start" size={13} />}
+          {(outward !== half || extra > 0) && (
+            <ExampleTag x={width - 6} y={13} anchor="end" size={13} />
+          )}
           <At y={0.85 * height}>
             <Sum width={width} {...result} />
           </At>

@@ -244,7 +244,10 @@ function Picture(props: Props) {
       <path d={frozen.join(" ")} strokeWidth={11} style={{ stroke: color("cyan") }} />
       <Axes {...props} />
       {facts.topic !== "freeze" && <Comparison {...props} />}
-      <Emblem name="alarm-clock" x={x} y={y - 1.5 * size} size={3.2 * size} />
+      {/* In the exercise, B's climber would look like part of the handle for A's clock. */}
+      {(facts.topic !== "freeze" || time >= TYPO_AT) && (
+        <Emblem name="alarm-clock" x={x} y={y - 1.5 * size} size={3.2 * size} />
+      )}
       {facts.writes.slice(0, 4).map((write, i) => {
         const [flagX, flagY] = place(write.at, write.reading);
         return (

@@ -415,8 +415,8 @@ function Picture(given: Props) {
   const { isStrip, isSmall, measures, xs, curb, ground, hasSidewalk } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
-  // The other boards are busy, so they get a trash can only for a lost update.
-  const showsAllTrash = facts.topic === "stamps" || you !== null || isForChild;
+  // A student's scene is busy, so it gets a trash can only for a lost update.
+  const showsAllTrash = you !== null || isForChild;
   // A learner can move the playhead while planning, and Bob's requests then need the room.
   const isSidewalkFree =
     facts.writes.length < 2 && !props.messages.some(({ from }) => facts.clients.includes(from));
