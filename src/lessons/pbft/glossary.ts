@@ -20,7 +20,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "One friend’s turn as the caller.",
     expert:
-      "A numbered period with one primary, replica v mod n. A view change needs 2f + 1 replicas, and keeps every request that may have been executed at its sequence number.",
+      "A numbered period with one primary, replica v mod n. A view change needs 2f + 1 replicas. Any request that might have been executed keeps its sequence number.",
     related: ["term", "prepared-certificate"],
   },
   {

@@ -55,8 +55,13 @@ const NARROW = {
 const LONG = { ...NARROW, doors: [108, 272] };
 /** With more letters than this, only those to one bank have labels. */
 const FEW = 4;
-/** The links across the square bend this far. */
-const DIAGONAL = 26;
+
+/** Returns a link's bend. The diagonals curve, so that their middles can be clicked separately. */
+function curveOf([x, y]: Point, [toX, toY]: Point, isWide: boolean): number {
+  if (x === toX || y === toY) return 0;
+  // A phone's square is narrow, so its diagonals curve to opposite sides.
+  return isWide ? 26 * Math.sign(toY - y) : 18 * Math.sign(toX - x);
+}
 
 /** Each bank's reply takes this many seconds to reach Alice in final-challenge.md. */
 const REPLY_TIMES = [0.1, 0.2, 0.4, 0.6];
@@ -168,7 +173,7 @@ function Picture(picture: PictureProps<Banks>) {
   const bendOf = (from: string, to: string): number => {
     const [[x, y], [toX, toY]] = [doors.get(from)!, doors.get(to)!];
     // A letter follows a link that the learner can cut.
-    if (isOnLink(from, to)) return x === toX || y === toY ? 0 : Math.sign(toY - y) * DIAGONAL;
+    if (isOnLink(from, to)) return curveOf([x, y], [toX, toY], isWide);
     if (between && isWide && x < toX) return 0;
     // A letter along the side of the square curves inward, away from the banks.
     return x === toX && (x - width / 2) * (toY - y) > 0 ? -2 * bend : bend;
@@ -268,23 +273,24 @@ function Picture(picture: PictureProps<Banks>) {
         );
       })}
       {banks.flatMap(({ id: a }, i) =>
-        banks.slice(i + 1).map(({ id: b }, k) => (
-          // The diagonals curve, so that their middles can be clicked separately.
-          <Wire
-            key={a + b}
-            a={a}
-            b={b}
-            from={doors.get(a)!}
-            to={doors.get(b)!}
-            bend={k === 1 ? DIAGONAL : 0}
-            isBare={
-              !isLab &&
-              !isPickingBanks &&
-              (!!isForging || letters.length + faint.length > 0) &&
-              !actionOn({ type: "link", from: a, to: b })
-            }
-          />
-        )),
+        banks
+          .slice(i + 1)
+          .map(({ id: b }) => (
+            <Wire
+              key={a + b}
+              a={a}
+              b={b}
+              from={doors.get(a)!}
+              to={doors.get(b)!}
+              bend={curveOf(doors.get(a)!, doors.get(b)!, isWide)}
+              isBare={
+                !isLab &&
+                !isPickingBanks &&
+                (!!isForging || letters.length + faint.length > 0) &&
+                !actionOn({ type: "link", from: a, to: b })
+              }
+            />
+          )),
       )}
       {isLab &&
         clients.flatMap((a) =>
@@ -403,7 +409,8 @@ function Picture(picture: PictureProps<Banks>) {
             !stall &&
             !wait &&
             !isForChild &&
-            !["other", "missed"].includes(kindOf(headline)) && (
+            (layout === LONG || isLab || you !== null) &&
+            !["other", "missed", "ok"].includes(kindOf(headline)) && (
               <Chip
                 x={width / 2}
                 y={layout === LONG ? height - 17 : layout.doors[0]! + 22}

@@ -47,7 +47,7 @@ const ROUNDS = [
 
 /** The layout is for a phone's height, and it's scaled up from there. */
 const HEIGHT = 330;
-const [EAVES, TICKETS, GROUND] = [84, 192, 278];
+const [EAVES, TICKETS, GROUND] = [78, 192, 278];
 
 function Seal({ text, city }: { readonly text: string; readonly city: Destination }) {
   return (
@@ -69,7 +69,7 @@ function Pen({ bank, city, onAsk }: Signature & { readonly onAsk: () => void }) 
     <Pressable label={`Ask ${bank} to sign ${city}`} onPress={onAsk}>
       <Grab onMove={(drag) => setOffset(drag.offset)} onEnd={(drag) => drop(drag?.offset)}>
         <g transform={`translate(${offset.join(" ")})`}>
-          <Panel x={-38} y={-13} width={76} height={26} hue={hueOf(city)} />
+          <Panel x={-38} y={-16} width={76} height={32} hue={hueOf(city)} />
           <Text text={`Sign ${city}`} hue={hueOf(city)} size={13} />
         </g>
       </Grab>
@@ -172,14 +172,14 @@ function Picture({ width, height }: PictureProps<null>) {
           const isLiar = round.liars.some((liar) => liar === bank);
           return (
             <At key={bank} x={xOf(i)} y={EAVES}>
-              <Building width={86} height={64} roof={30} hasHorns={isLiar} />
+              <Building width={86} height={72} roof={30} hasHorns={isLiar} />
               <Text y={-11} text={bank} size={15} />
               {i === 0 && <Crown y={-34} size={22} />}
               {(refuser === bank || (outcome === "stuck" && !isLiar)) && (
                 <Bubble y={-22} text="Not twice!" hue="good" size={13} />
               )}
               {CITIES.map((city, k) => (
-                <At key={city} y={17 + 30 * k}>
+                <At key={city} y={19 + 35 * k}>
                   {signersOf(signed, city).includes(bank) ? (
                     <Chip text={`${city} ✓`} hue={hueOf(city)} look="solid" size={13} width={70} />
                   ) : outcome ? (

@@ -125,6 +125,8 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
     isWide && !isForChild && bank.seq !== null && bank.seq < 100 ? ` #${bank.seq}` : "";
   const street = height + 6 + road / 2;
   const isChanging = node?.stateName === "changing";
+  // A phone's roof doesn't repeat the view that the certificate already shows.
+  const isViewOnTicket = !isWide && isBrief && hasCertificate && proposal?.view === bank.view;
   return (
     <g>
       <rect
@@ -160,6 +162,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
           ) : (
             hasViews &&
             (isLab || bank.view > 0) &&
+            !isViewOnTicket &&
             !isChanging && (
               <Explained as="View: which primary’s turn it is">
                 <Chip
