@@ -157,6 +157,21 @@ test.describe("a move on the schedule", () => {
     );
   });
 
+  test("comes into view for editing on a phone, and gives way to the picture for a run", async ({
+    page,
+  }) => {
+    const reader = new Reader(page);
+    const plan = page.getByRole("group", { name: "Your plan" });
+    await page.setViewportSize(SCREENS.phone);
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto("./#/two-phase-commit?scene=final");
+    await reader.button("Run my plan").tap();
+    await reader.button("Edit plan").tap();
+    await expect(plan).toBeInViewport({ ratio: 0.99 });
+    await reader.button("Run my plan").tap();
+    await expect(page.locator("#stage")).toBeInViewport({ ratio: 0.99 });
+  });
+
   test("follows a finger on a phone", async ({ page }) => {
     await page.setViewportSize(SCREENS.phone);
     const [from, to] = await openSchedule(page);

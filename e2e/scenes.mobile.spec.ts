@@ -49,6 +49,20 @@ for (const size of [
     expect(lab.consoleErrors).toEqual([]);
   });
 
+// A browser's toolbars leave a 390 × 844 phone this much room.
+test("on a short phone, a narrated picture is legible, and its text starts in view", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page, "#/lamport-clocks?scene=1.2");
+  await expect(page.locator("#stage [data-illustration]")).toBeVisible();
+  await expectLegibleCloseUps(page, "on a short phone");
+  await expect(reader.text.locator("[aria-busy=false] p").first()).toBeInViewport();
+  await expect(reader.button("Next")).toBeInViewport({ ratio: 1 });
+});
+
 test("in landscape, the answers appear next to the canvas", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");

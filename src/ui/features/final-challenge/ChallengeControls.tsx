@@ -12,6 +12,7 @@ import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./ChallengeControls.module.css";
 import { Checks } from "./Checks.tsx";
 import { Medal, MEDALS } from "./Medal.tsx";
+import { isInPicture } from "./PlanEditor.tsx";
 import { RoundStrip } from "./RoundStrip.tsx";
 
 interface Props {
@@ -23,6 +24,11 @@ interface ControlsProps extends Props {
   readonly isInPane?: boolean;
 }
 
+/** Scrolls to the picture or to the plan, which a phone can't show at the same time. */
+function reveal(selector: string): void {
+  document.querySelector(selector)?.scrollIntoView({ block: "nearest" });
+}
+
 /** Shows the plan's result and the button that runs it. Under the stage, it also shows the rounds and their checks. */
 export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   const tap = useTap();
@@ -31,6 +37,12 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
     // The replay button is about to disappear.
     mainButton.current!.focus();
     tap(() => player.run())();
+    reveal("#stage");
+  };
+  const advance = (): void => {
+    tap(() => player.next())();
+    const needsEditor = phase === "finished" && !player.challenge.questions.every(isInPicture);
+    reveal(needsEditor ? "[data-plan]" : "#stage");
   };
   const lessonPlayer = useLessonPlayer();
   const settled = useStore(lessonPlayer.state, (state) => state.settled);
@@ -91,7 +103,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
           className={phase === "running" || score !== null ? bar.again : bar.next}
           ref={mainButton}
           // The second half of a double click would skip the run that the first one started.
-          onClick={(event) => event.detail < 2 && tap(() => player.next())()}
+          onClick={(event) => event.detail < 2 && advance()}
         >
           {phase === "planning" && <Play aria-hidden="true" />}
           {phase === "finished" && <Pencil aria-hidden="true" />}

@@ -28,7 +28,7 @@ export function PlanEditor({ player, isCompact = false }: Props) {
   );
   const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
   return (
-    <div className={styles.plan} role="group" aria-label="Your plan">
+    <div className={styles.plan} role="group" aria-label="Your plan" data-plan>
       <p className={styles.tab}>
         <b>Your plan</b>
         {!isCompact && questions.some(isInPicture) && (
@@ -69,7 +69,8 @@ export function PlanEditor({ player, isCompact = false }: Props) {
   );
 }
 
-function isInPicture({ handle, options }: PlanQuestion): boolean {
+/** Returns whether the picture has a control for a question. */
+export function isInPicture({ handle, options }: PlanQuestion): boolean {
   return handle !== null || options.some(({ subjects }) => subjects.length > 0);
 }
 

@@ -63,6 +63,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       className={styles.pane}
       aria-label="Explanation"
       data-brief={brief && beat !== null}
+      data-reading={beat !== null && !beat.sliders}
       data-summary={scene >= 0 && !here && !challenge && !presenter}
     >
       {here && !inTurn && !presenter && (
