@@ -19,7 +19,7 @@ import { portOf } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { Land } from "./parts/Scenery.tsx";
-import { SLOWED, Snail } from "./parts/Snail.tsx";
+import { RoadSnail, SLOWED, Snail } from "./parts/Snail.tsx";
 import { Legs, Price, Service, Step } from "./parts/Stops.tsx";
 import { isBusy } from "./parts/traffic.ts";
 
@@ -134,11 +134,11 @@ function Wires({ side, layer, ...props }: WiresProps) {
           }
         />
       ))}
-      {slow && (
+      {slow && isNarrow && <RoadSnail service={slow.stop} y={props.height - ROAD / 2} />}
+      {slow && !isNarrow && (
         <Snail
           from={slow.from}
           to={slow.to}
-          isNarrow={isNarrow}
           hasLabel={!wires.some(({ stop }) => isBusy(messages, stop))}
         />
       )}

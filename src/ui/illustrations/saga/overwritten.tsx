@@ -3,7 +3,7 @@
  * an old value, so the last panel is marked as an example.
  */
 import type { SeatChange } from "../../../protocols/saga/lost-update.ts";
-import { At, Bubble, Chip, ExampleTag, color, EDGE, Emblem, Person } from "../kit/index.ts";
+import { At, Bubble, Chip, ExampleTag, color, EDGE, Person } from "../kit/index.ts";
 import { SCENERY, Scenery, SURFACE, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Window } from "./parts/Bookings.tsx";
 
@@ -98,7 +98,6 @@ function Picture({ facts, width, height }: PictureProps<Changes>) {
             size={size}
           />
           <At x={column - 0.6 * person} y={row - 0.6 * person}>
-            {hue === "gray" && <Emblem name="cloud" size={0.9 * person} />}
             {bystander && (
               <Person id={bystander} size={person} mood={hue === "bad" ? "sad" : "happy"} />
             )}

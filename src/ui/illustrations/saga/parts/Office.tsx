@@ -42,6 +42,8 @@ export function Traveler({ side, ...props }: Props) {
       ? remarkOf(props.facts, nodeOf(agent.id)?.status === "crashed", isWaiting)
       : null;
   const isTiny = isNarrow && !isFull;
+  // In a phone's lab, the request's bubble would cover the agent's face.
+  const isCramped = isNarrow && props.facts.isLab === true && isWaiting;
   const bubble = isTiny
     ? ({ x: 22, side: "right" } as const)
     : {
@@ -73,7 +75,7 @@ export function Traveler({ side, ...props }: Props) {
       {remark && (
         <Bubble text={remark.text} hue={remark.hue} size={isNarrow ? 13 : 14} {...bubble} />
       )}
-      {isKnown && !remark && <Speech id={id} size={isNarrow ? 13 : 14} {...bubble} />}
+      {isKnown && !remark && !isCramped && <Speech id={id} size={isNarrow ? 13 : 14} {...bubble} />}
     </At>
   );
 }

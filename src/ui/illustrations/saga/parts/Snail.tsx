@@ -1,4 +1,4 @@
-import { along, Chip, Emblem, Handle, useEnvironment, type Point } from "../../kit/index.ts";
+import { along, Chip, Emblem, Handle, Text, useEnvironment, type Point } from "../../kit/index.ts";
 
 /** The service that each option of the first question in final-challenge.md slows down. */
 export const SLOWED = ["car", "hotel", "flight"];
@@ -6,38 +6,47 @@ export const SLOWED = ["car", "hotel", "flight"];
 interface SnailProps {
   readonly from: Point;
   readonly to: Point;
-  readonly isNarrow: boolean;
   readonly hasLabel: boolean;
 }
 
-/** On a phone, the snail stays this far below the desk, where it's clear of the services. */
-const DROP = 25;
-
-/**
- * Draws the final challenge's slow request on its wire. The slower it is, the farther it is from the service. A phone's
- * wires are too short for that, so there the snail slides sideways.
- */
-export function Snail({ from, to, isNarrow, hasLabel }: SnailProps) {
+/** Draws the final challenge's slow request on its wire. The slower it is, the farther it is from the service. */
+export function Snail({ from, to, hasLabel }: SnailProps) {
   const dial = useEnvironment().dialFor("snail");
   if (!dial) return null;
-  const size = isNarrow ? 30 : 44;
-  const [middle, level] = along(from, to, DROP / (to[1] - from[1]));
-  const at = (option: number): Point =>
-    isNarrow ? [middle + 16 * option, level] : along(from, to, 0.62 - 0.15 * option);
+  const at = (option: number): Point => along(from, to, 0.62 - 0.15 * option);
   const [x, y] = at(dial.value);
   return (
     <>
-      <Emblem name="snail" x={x - size / 2 - 13} y={y - 4} size={size} />
+      <Emblem name="snail" x={x - 35} y={y - 4} size={44} />
       {hasLabel && (
         <Chip
           x={x + 16}
           y={y}
           anchor="start"
-          text={`${isNarrow ? "" : "takes "}${dial.format(dial.value)}`}
+          text={`takes ${dial.format(dial.value)}`}
           hue="orange"
         />
       )}
-      <Handle setting="snail" at={at} isBare={isNarrow} />
+      <Handle setting="snail" at={at} />
+    </>
+  );
+}
+
+/** Draws the snail on the road, because a phone's wires are too short for it. */
+export function RoadSnail({ service, y }: { readonly service: string; readonly y: number }) {
+  const dial = useEnvironment().dialFor("snail");
+  if (!dial) return null;
+  const at = (option: number): Point => [190 + 50 * option, y];
+  return (
+    <>
+      <Text
+        x={68}
+        y={y}
+        text={`${service}’s request\ntakes ${dial.format(dial.value)}`}
+        size={14}
+      />
+      <Handle setting="snail" at={at} />
+      <Emblem name="snail" x={at(dial.value)[0] - 31} y={y - 4} size={34} />
     </>
   );
 }

@@ -31,11 +31,11 @@ const PIVOT = "show";
 
 /** Draws a service with its name and its records. An agent who is deciding sees only what its log and an incoming refusal imply. */
 export function Service({ index, ...props }: Props) {
-  const { nodeOf, you } = useEnvironment();
+  const { nodeOf, you, isPlanning } = useEnvironment();
   const { facts, deciding } = props;
   const { xOf, ground, column, scale, isNarrow, isFull, isPair, isContest, hasRoad } =
     layoutOf(props);
-  const { id, guests, records, isSoldOut, ignored, lab } = facts.stops[index]!;
+  const { id, guests, records, isSoldOut, ignored, lab, price } = facts.stops[index]!;
   const agent = facts.agents[0]!;
   const isRefusing =
     isSoldOut && props.messages.some(({ from, fate }) => from === id && fate === "flying");
@@ -66,6 +66,7 @@ export function Service({ index, ...props }: Props) {
   const seated = lab
     ? facts.agents.map(({ client }) => guests.find((guest) => guest === client))
     : guests;
+  const suffix = you === id ? " (you)" : isPlanning && isNarrow ? `: $${price}` : "";
   return (
     <At x={xOf(index)} y={ground}>
       <NodeArea
@@ -111,7 +112,7 @@ export function Service({ index, ...props }: Props) {
             size={16}
           />
         )}
-        <Text y={11} text={you === id ? `${id} (you)` : id} size={isNarrow ? 13 : 16} />
+        <Text y={11} text={id + suffix} size={isNarrow ? 13 : 16} />
         {lab && lab.leftBehind > 0 && (
           <Chip
             y={31}
@@ -216,11 +217,11 @@ export function Step({ index, ...props }: Props) {
   );
 }
 
-/** Draws what one booking costs, which the final challenge's plan depends on. */
+/** Draws what one booking costs, which the final challenge's plan depends on. A phone has it next to the service's name. */
 export function Price({ index, ...props }: Props) {
   const { xOf, isNarrow } = layoutOf(props);
   const text = `$${props.facts.stops[index]!.price} each`;
-  return <Text x={xOf(index)} y={props.height - ROAD / 2} text={text} size={isNarrow ? 15 : 18} />;
+  return !isNarrow && <Text x={xOf(index)} y={props.height - ROAD / 2} text={text} size={18} />;
 }
 
 /** Draws one step of each traveler's latest trip, on that traveler's own track. A canceled one points back. */
