@@ -54,6 +54,8 @@ interface PeerProps extends PartProps {
   readonly id?: string;
 }
 
+const TAP_RADIUS = 18;
+
 /** The looks that none of the story's players has. */
 const STRANGERS = [5, 4, 6, 7];
 /** The story's players keep their faces in every picture of the ring. */
@@ -68,6 +70,8 @@ export function Peer({ ring, number, hue, name, isGone = false, id }: PeerProps)
   return (
     <>
       <At x={x} y={y}>
+        {/* A phone's disc is too small for a finger, so this invisible one takes the tap. */}
+        <circle r={TAP_RADIUS} style={{ fill: "transparent" }} />
         <circle
           r={disc}
           strokeWidth={isIdle ? 1.5 : disc / 6}
