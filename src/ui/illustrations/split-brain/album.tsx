@@ -308,16 +308,14 @@ function Network({
           <At x={isWide ? -198 : 0} y={isWide ? 12 : 0}>
             <Emblem name={delay > SLOW ? "snail" : "bicycle"} size={30} />
           </At>
-          {isWide && (
-            <Chip
-              x={-60}
-              y={14}
-              anchor="end"
-              text={`${delay / 1e6} s to the disk`}
-              hue="warning"
-              size={14}
-            />
-          )}
+          <Chip
+            x={isWide ? -60 : -22}
+            y={14}
+            anchor="end"
+            text={`${delay / 1e6} s to the disk`}
+            hue="warning"
+            size={13}
+          />
         </At>
       )}
       {replies.map(({ id, from, to, progress, fate }) => (
@@ -420,7 +418,7 @@ function Network({
               hue={hue}
               look="solid"
               size={isWide ? 15 : 13}
-              max={isWide ? 90 : 64}
+              max={90}
             />
           </g>
         );

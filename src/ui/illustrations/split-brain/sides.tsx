@@ -71,20 +71,20 @@ const NARROW: Layout = {
   photo: 28,
   places: {
     c1: [78, 38],
-    c2: [286, 38],
+    c2: [304, 38],
     n1: [9, 142],
     n2: [211, 142],
     n3: [211, 282],
     op: [136, 264],
   },
   corner: [185, 210],
-  erased: [134, 20],
+  erased: [152, 24],
   links: [
     ["op", "n1", [108, 244], [148, 182]],
     ["op", "n3", [164, 290], [209, 290]],
     ["c1", "n1", [80, 78], [110, 110]],
     ["c1", "n2", [108, 56], [210, 114]],
-    ["c2", "n2", [326, 56], [348, 110]],
+    ["c2", "n2", [335, 56], [348, 110]],
     ["c1", "n3", [108, 60], [250, 248]],
     ["n1", "n2", [161, 136], [209, 136]],
     ["n1", "n3", [161, 160], [209, 256]],
@@ -189,6 +189,8 @@ function Network({
     const isReplaced = nodeOf("n2")?.stateName.startsWith("primary");
     if (a === "c2" && b === "n1" && (own.length === 0 || isReplaced)) return null;
     const isIdle = own.length === 0 && !actionOn({ type: "link", from: a, to: b });
+    // The story is about the operator's link to A.
+    if (a === "op" && b !== "n1" && isIdle && !isCutEitherWay(a, b)) return null;
     if (
       DIAGONALS.includes(`${a} ${b}`) &&
       (isHidden || (isIdle && !isSplit && !isCutEitherWay(a, b)))

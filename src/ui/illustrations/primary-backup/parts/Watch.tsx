@@ -2,7 +2,6 @@ import type { Watch } from "../../../../lessons/primary-backup/illustrations.ts"
 import {
   At,
   Bubble,
-  Chip,
   color,
   Emblem,
   Explained,
@@ -72,14 +71,6 @@ export function Cord({ from, to, isOff, isWide }: CordProps) {
       <Explained as="Power line: the operator can cut it without using the network">
         <Emblem name="electric-plug" x={to[0]} y={end} size={isWide ? 38 : 26} />
       </Explained>
-      <Chip
-        x={to[0] - 12}
-        y={from[1] - 42}
-        anchor="start"
-        text={isOff ? "power off" : "power on"}
-        hue={isOff ? "bad" : "orange"}
-        size={isWide ? 15 : 13}
-      />
     </>
   );
 }
