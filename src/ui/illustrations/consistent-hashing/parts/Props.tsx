@@ -113,13 +113,21 @@ export function Moved({ size }: { readonly size: number }) {
 }
 
 /** Draws a chef's hat for a head of this size that is centered on the origin. */
-export function Hat({ hue, size }: { readonly hue: Hue; readonly size: number }) {
+export function Hat({
+  hue,
+  size,
+  isSolid = false,
+}: {
+  readonly hue: Hue;
+  readonly size: number;
+  readonly isSolid?: boolean;
+}) {
   return (
     <path
       transform={`scale(${size / 40})`}
       d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
       strokeWidth={2}
-      style={{ fill: tint(hue, 0.45), stroke: EDGE }}
+      style={{ fill: isSolid ? color(hue) : tint(hue, 0.45), stroke: EDGE }}
     />
   );
 }

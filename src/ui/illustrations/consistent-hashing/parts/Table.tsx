@@ -67,7 +67,7 @@ function VirtualNode(hat: ComponentProps<typeof Hat>) {
       as="Virtual node: one of a server’s positions on the ring"
       forChild="Hat: one of a friend’s places at the table"
     >
-      <Hat {...hat} />
+      <Hat {...hat} isSolid />
     </Explained>
   );
 }
@@ -282,7 +282,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
               opacity={server.isMember ? 1 : isPlanning && !server.hasLeft ? 0.5 : 0}
             >
               <At y={1.2 * rim}>
-                <VirtualNode hue={hueOf(server.epoch)} size={1.8 * rim} />
+                <VirtualNode hue={hueOf(server.epoch)} size={(isWide ? 1.8 : 2.4) * rim} />
               </At>
             </At>
           ),
@@ -294,7 +294,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           <Text
             y={-9}
             text={headline.title}
-            size={isWide ? 21 : 15}
+            size={isWide ? 21 : measure(headline.title, 15) > CLEAR_WIDTH ? 13 : 15}
             hue={isBad ? "bad" : undefined}
           />
           <Text
