@@ -208,11 +208,13 @@ function Transaction({ side, ...props }: Props & { readonly side: number }) {
     (!isForChild || facts.table === "on call") &&
     attempt.outcome === "committed" &&
     attempt.write !== null;
-  const isLast = other.outcome === "committed" && facts.steps.at(-1)?.by === attempt.id;
+  const isLast = other.outcome !== "running" && facts.steps.at(-1)?.by === attempt.id;
+  const isForgotten = !isForChild && nodeOf(attempt.id)?.status === "crashed";
   const showsReads =
-    !isFiled ||
-    (isLast && facts.table !== "on call") ||
-    facts.steps.some(({ anomaly }) => anomaly === "lost update");
+    !isForgotten &&
+    (!isFiled ||
+      (isLast && facts.table !== "on call") ||
+      facts.steps.some(({ anomaly }) => anomaly === "lost update"));
   const note = { attempt, hue: HUES[side]!, isSmall: width < 500 };
   // The notes show the values, so the messages only need short labels in the doctor's color.
   const flying = messages
@@ -421,6 +423,8 @@ function Picture(props: Props) {
   const top = isStrip ? 0 : floor;
   const { isForChild, isOffered } = useEnvironment();
   const isRuling = useIsRuling();
+  // On a phone, the verdict would crowd the level's name, so it waits until there is an outcome.
+  const isQuiet = width < 500 && facts.showsLevel && !isForChild && !isBad && !isWon;
   // The graph sits directly above the schedule that its arrows come from. A child's picture keeps the dog.
   if (facts.precede && height >= 250 && !isForChild)
     return (
@@ -466,7 +470,7 @@ function Picture(props: Props) {
           </At>
         </>
       )}
-      {!isRuling && (
+      {!isRuling && !isQuiet && (
         <Chip
           x={middle}
           y={floor}

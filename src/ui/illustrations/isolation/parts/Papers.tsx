@@ -181,12 +181,10 @@ export function Clipboard({
 }: NoteProps & Pick<Ward, "source">) {
   if (reads.length === 0) return null;
   const lines = reads.map(wordsFor);
-  const text =
-    lines.length > 1
-      ? lines
-          .map((line, i) => (isSmall && line.length > 4 ? line : `${["1st", "2nd"][i]}: ${line}`))
-          .join("\n")
-      : lines[0]!;
+  const isNumbered = lines.length > 1 && (!isSmall || lines.every((line) => line.length <= 4));
+  const text = lines
+    .map((line, i) => (isNumbered ? `${["1st", "2nd"][i]}: ${line}` : line))
+    .join("\n");
   const differs = lines.length > 1 && lines[0] !== lines[1];
   const [isPhoto, isStale] = [source === "snapshot", conflict === "read"];
   const kind = (isSmall || differs) && source === "remembered" ? "read" : source;
