@@ -29,7 +29,6 @@ import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./part
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Duplicates } from "./parts/Duplicates.tsx";
 import { Mail } from "./parts/Mail.tsx";
-import { Platform } from "./parts/Platform.tsx";
 import { remarkOn, type Remark } from "./parts/remark.ts";
 
 const ALICE = { type: "node", id: "c1" } as const;
@@ -52,6 +51,8 @@ interface SeatProps {
   readonly isBehind: boolean;
   /** Whether the server displays its latest booking. */
   readonly hasCity: boolean;
+  /** Whether the server's role is written below it. */
+  readonly hasRole: boolean;
 }
 
 /** Draws an election timer as a stopwatch with a bar that drains. */
@@ -69,7 +70,7 @@ function Countdown({ left, width, isWide }: { left: number; width: number; isWid
   );
 }
 
-function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
+function Seat({ server, layout, sight, left, isBehind, hasCity, hasRole }: SeatProps) {
   const { isForChild, isLab, you, isCut, nodeOf, dialFor } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
@@ -167,9 +168,9 @@ function Seat({ server, layout, sight, left, isBehind, hasCity }: SeatProps) {
           </>
         )}
       </Machine>
-      {sight !== "none" && arc > 0 && you !== id && (
+      {sight !== "none" && hasRole && you !== id && (
         <Text
-          y={tall / 2 + (isWide ? 15 : 11)}
+          y={tall / 2 + (isWide ? 15 : 13)}
           text={dial ? (isWide ? "waits " : "") + dial.format(dial.value) : status}
           hue={isDeaf ? "bad" : hue}
           size={size}
@@ -240,7 +241,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      {front !== "tour" && <Platform layout={layout} hasBunting={front !== "logs" && arc > 0} />}
+      {front !== "tour" && (
+        <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
+      )}
       {hasMail && isWide && deciding === null && !isLab && leaders !== 1 && (
         <Chip
           x={width / 2}
@@ -270,6 +273,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           layout={layout}
           sight={sightOf(server.id)}
           hasCity={hasCity}
+          hasRole={hasMail}
           isBehind={deciding === null && seated.some(({ term }) => term > server.term)}
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={
@@ -304,7 +308,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           ) : (
             alice
           )}
-          {remark ? (
+          {/* The rivals' scissors need the room that a remark would take. */}
+          {remark && !facts.rivals ? (
             <Bubble {...bubble} text={remark.text} />
           ) : (
             deciding === null && <Speech id="c1" {...bubble} />
