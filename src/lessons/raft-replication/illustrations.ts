@@ -57,6 +57,8 @@ export interface Yard extends Tour {
   readonly compared: TourEntry | null;
   /** What the picture points out: the entries alone, the leader's count of copies, or the consistency check. */
   readonly focus: "entries" | "copies" | "check" | null;
+  /** Whether the picture shows what each server has applied. */
+  readonly hasCalendars?: boolean;
 }
 
 /** The most servers that the picture has room for. */
@@ -120,7 +122,11 @@ function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]):
   };
 }
 
-function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]) {
+function trainsMetric(
+  id: string,
+  focus: Yard["focus"],
+  { only, hasCalendars = false }: { only?: readonly NodeId[]; hasCalendars?: boolean } = {},
+) {
   return tourMetric(id, (world, tour, erased): Illustration<Yard> | null => {
     if (serversOf(world).length > TRACKS) return null;
     const yard = yardOf(world, tour, erased, focus);
@@ -128,7 +134,11 @@ function trainsMetric(id: string, focus: Yard["focus"], only?: readonly NodeId[]
       type: "illustration",
       name: "raft-replication/trains",
       title: "Each train is one server’s log",
-      facts: { ...yard, trains: yard.trains.filter((train) => only?.includes(train.id) ?? true) },
+      facts: {
+        ...yard,
+        hasCalendars,
+        trains: yard.trains.filter((train) => only?.includes(train.id) ?? true),
+      },
     };
   });
 }
@@ -170,8 +180,10 @@ export const illustrations = [
   trainsMetric("trains", null),
   trainsMetric("entries", "entries"),
   trainsMetric("copies", "copies"),
+  trainsMetric("entries-applied", "entries", { hasCalendars: true }),
+  trainsMetric("copies-applied", "copies", { hasCalendars: true }),
   trainsMetric("check", "check"),
-  trainsMetric("two-trains", null, ["n1", "n4"]),
+  trainsMetric("two-trains", null, { only: ["n1", "n4"] }),
   pairMetric("repair", "check", ["n1", "n3"]),
   pairMetric("catch-up", null, ["n3", "n5"]),
   overlap,

@@ -213,7 +213,7 @@ function Check({
         style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
       />
       {isRejected && <Mark kind="cross" y={BOTTOM} size={28} />}
-      <Text y={302} text={isRejected ? "missing!" : "the same?"} />
+      <Text y={302} text={isRejected ? "missing!" : "match?"} />
       {!isForChild && <Chip x={pitch - 3} y={15} text="nextIndex" size={13} />}
     </At>
   );

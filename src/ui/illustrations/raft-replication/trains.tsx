@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   EDGE,
-  hueOf,
   SCENERY,
   Scenery,
   Text,
@@ -21,9 +20,8 @@ import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
 import { isReply, messageAt } from "./parts/traffic.ts";
 
 const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
-const NARROW = { engine: 46, banner: 66, header: 20, footer: 20, pitch: 48, siding: 62, car: 31 };
+const NARROW = { engine: 46, banner: 66, header: 20, footer: 24, pitch: 48, siding: 62, car: 31 };
 const SHORT_BANNER = 66;
-const MIN_COLUMNS = 5;
 /** The room for the calendars, and the height of the chasm between the sides of a partition. */
 const [LEAD, CHASM] = [64, 28];
 
@@ -34,31 +32,6 @@ function countedBy({ log }: Train, countsOld: boolean): number[] {
   const isNeeded =
     !countsOld && last && (last.text === "no-op" || (write && write.term < last.term));
   return [write, isNeeded ? last : undefined].flatMap((entry) => entry?.index ?? []);
-}
-
-/** Draws who led each term, and the rule that is switched off. */
-function Footer({ facts: { leaders, ruleOff: note }, width }: { facts: Yard; width: number }) {
-  const isWide = width > 500;
-  return (
-    <>
-      {isWide && <Text x={10} text="Leaders" anchor="start" hue="gray" size={13} />}
-      {(isWide || note === null) &&
-        leaders
-          .slice(-4)
-          .map(({ term, id }, i) => (
-            <Chip
-              key={term}
-              x={(isWide ? 108 : 44) + 78 * i}
-              text={`term ${term}: ${id}`}
-              hue={hueOf(term)}
-              size={13}
-            />
-          ))}
-      {note !== null && (
-        <Chip x={width - 8} anchor="end" text={note} hue="ink" look="solid" size={13} />
-      )}
-    </>
-  );
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
@@ -77,13 +50,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const sizes = isWide ? WIDE : NARROW;
   const banner = isShort ? SHORT_BANNER : sizes.banner;
   const top = banner + (isShort ? 8 : sizes.header);
-  const bottom = height - (isShort || (isForChild && !isLab) ? 2 : sizes.footer);
+  const note = isForChild ? null : facts.ruleOff;
+  const bottom = height - (isShort ? 2 : isLab || note !== null ? sizes.footer : 6);
   const gap = isSplit ? CHASM : 0;
   const row = (bottom - top - gap) / trains.length;
   const yOf = (i: number) => top - 1 + (i + 0.5) * row + (i < border ? 0 : gap);
-  const lead = isWide && !isLab && !isForChild ? LEAD : 0;
+  const lead = !isForChild && (facts.hasCalendars || (isWide && you !== null)) ? LEAD : 0;
   const longest = Math.max(...trains.map(endOf));
-  const last = Math.max(MIN_COLUMNS, longest);
+  const last = Math.max(facts.hasCalendars ? 4 : 5, longest);
   // The lab's places have longer names, so a phone fits fewer of them.
   const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
   const [left, first, trunk] = [
@@ -91,7 +65,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     last - columns + 1,
     width - (isWide ? 12 : 6),
   ];
-  const pitch = Math.min(sizes.pitch, (width - left - sizes.siding) / columns);
+  // The calendars narrow the tracks, which still need room for an erased booking.
+  const siding = sizes.siding + (facts.hasCalendars ? 12 : 0);
+  const pitch = Math.min(sizes.pitch, (width - left - siding) / columns);
   const xOf = (index: number) => left + (index - first + 0.5) * pitch;
   const layout: Layout = {
     isWide,
@@ -174,7 +150,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       {!isShort && (
         <At y={banner + sizes.header / 2}>
           {lead > 0 && <Text x={36} text="calendar" hue="gray" size={13} />}
-          <Text x={lead > 0 ? lead + 36 : 10} anchor="start" text="index" hue="gray" size={13} />
+          <Text x={lead + (isWide ? 36 : 10)} anchor="start" text="index" hue="gray" size={13} />
           {Array.from({ length: Math.min(columns, longest) }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}
@@ -255,9 +231,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         </At>
       ))}
       <Cuts text={cuts} x={width / 2} y={height - 12} />
-      {!isShort && !isForChild && deciding === null && cuts === null && (
-        <At y={height - sizes.footer / 2}>
-          <Footer facts={facts} width={width} />
+      {!isShort && note !== null && deciding === null && cuts === null && (
+        <At x={width - 8} y={height - sizes.footer / 2}>
+          <Chip anchor="end" text={note} hue="ink" look="solid" size={13} />
         </At>
       )}
     </>

@@ -114,7 +114,7 @@ interface CarProps extends Box {
   readonly isCommitted: boolean;
   /** Whether the newest leader has a different entry at this index. */
   readonly conflicts: boolean;
-  /** Draws a low flatcar, without the term. */
+  /** Draws a low flatcar, without the term. An old no-op is an empty flatcar. */
   readonly isFlat?: boolean;
 }
 
@@ -154,12 +154,14 @@ export function Car({
       {!isForChild && (
         <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 2} r={isWide ? 4.5 : 3.5} />
       )}
-      <Text
-        y={isFlat ? low - 11 : isForChild ? 0 : isWide ? -9 : -7.5}
-        text={fits(13) ? text : `${text.slice(0, 4)}…`}
-        size={isWide && !isFlat && fits(16) ? 16 : 13}
-        fill={ink}
-      />
+      {!(isFlat && text === "no-op") && (
+        <Text
+          y={isFlat ? low - 11 : isForChild ? 0 : isWide ? -9 : -7.5}
+          text={fits(13) ? text : `${text.slice(0, 4)}…`}
+          size={isWide && !isFlat && fits(16) ? 16 : 13}
+          fill={ink}
+        />
+      )}
       {!isForChild && !isFlat && (
         <Text y={7.5} text={`${isWide ? "term " : "t"}${term}`} size={13} weight={500} fill={ink} />
       )}
