@@ -184,11 +184,6 @@ const NARROW: Plan = {
   },
 };
 
-/** A suitcase beside each traveler. */
-const LUGGAGE = [102, 578]
-  .map((x) => `M${x} 419h40v25h-40zm13 0v-6h14v6m-19 0v25m24 0v-25`)
-  .join("");
-
 /** Draws the links. A client's link appears only while it matters: with its latest message, or as a move. */
 function Links({
   plan,
@@ -312,11 +307,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         isHidden={deciding !== null || Boolean(timeout)}
       />
       {!isForChild && (
-        <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.wood }}>
-          {/* Draws the windowsill and the baseboard. */}
-          <path d={`M1 ${plan.window - 2}H${width - 1}v7H1zM1 ${floor - 8}H${width - 1}v8H1z`} />
-          {isWide && <path d={LUGGAGE} style={{ fill: SCENERY.velvet }} />}
-        </g>
+        // Draws the windowsill.
+        <rect
+          x={1}
+          y={plan.window - 2}
+          width={width - 2}
+          height={7}
+          strokeWidth={2}
+          style={{ stroke: EDGE, fill: SCENERY.wood }}
+        />
       )}
       {gates.length === 0 && !timeout && (
         <Emblem
