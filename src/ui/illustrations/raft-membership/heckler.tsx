@@ -43,9 +43,9 @@ function Picture({ width, height }: PictureProps<null>) {
 
   const option = (label: string, column: number, line: number, change: Rule) => {
     const isChosen = label === rule.action || label === rule.condition;
-    const [x, span] = column === 0 ? [10, 0.4 * width - 15] : [0.4 * width + 5, 0.6 * width - 15];
+    const span = width / 2 - 9;
     return (
-      <At key={label} x={x} y={height - (2 - line) * row - 2}>
+      <At key={label} x={6 + column * (span + 6)} y={height - (2 - line) * row - 2}>
         <Pressable
           label={isChosen ? `${label} (selected)` : label}
           onPress={() => {
@@ -58,7 +58,7 @@ function Picture({ width, height }: PictureProps<null>) {
             x={span / 2}
             y={(row - 5) / 2}
             text={`${isChosen ? "●" : "○"} ${label}`}
-            size={text + 1}
+            size={text}
           />
         </Pressable>
       </At>
@@ -106,7 +106,9 @@ function Picture({ width, height }: PictureProps<null>) {
           to={[xOf(id), top - 0.3 * size]}
           bend={0.1 * (xOf(id) - xOf(candidate))}
           gap={6}
-          hue="purple"
+          // An ignored request has no effect, so it fades.
+          hue={term === 1 ? "gray" : "purple"}
+          isDashed={term === 1}
         />
       ))}
       <Chip
@@ -128,7 +130,7 @@ function Picture({ width, height }: PictureProps<null>) {
               hue={id === crashed ? "gray" : hueOfList(isRemoved ? SERVERS : VOTERS)}
               size={size}
               expression={id === crashed ? "down" : isRemoved ? "calm" : mood}
-              isRaised={false}
+              isRaised={leader === candidate && !isRemoved && id !== crashed}
             />
             {isRemoved && (
               <Emblem name="luggage" x={0.55 * size} y={0.79 * size} size={0.45 * size} />
@@ -155,14 +157,9 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={leader === null ? "bad" : "good"}
         size={text}
       />
-      <Text
-        x={width / 2}
-        y={desk + text}
-        text="Pick both halves of a rule for vote requests:"
-        size={text}
-      />
-      {ACTIONS.map((action, i) => option(action, 0, i, { action }))}
-      {CONDITIONS.map((condition, i) => option(condition, 1, 1 - i, { condition }))}
+      <Text x={width / 2} y={desk + text} text="Rule for vote requests (one per row)" size={text} />
+      {ACTIONS.map((action, i) => option(action, i, 0, { action }))}
+      {CONDITIONS.map((condition, i) => option(condition, 1 - i, 1, { condition }))}
       <Cheer when={TRIALS.every(passes)} />
     </>
   );

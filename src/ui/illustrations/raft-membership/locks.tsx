@@ -84,7 +84,9 @@ function Picture(props: PictureProps<Assembly>) {
                 hue={hue}
                 size={size}
               />
-              <Verdict council={council} facts={facts} y={2.75 * size} size={size} />
+              {shortfallOf(council) > 0 && (
+                <Verdict council={council} facts={facts} y={2.75 * size} size={size} />
+              )}
             </At>
           </g>
         );

@@ -27,7 +27,7 @@ function Picture(props: PictureProps<Assembly>) {
   const tear = `l${half / 6} 4 l${half / 6} -4 `.repeat(6);
   return (
     <>
-      <Scenery width={width} height={height} rx={10} fill={SCENERY.dawn} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
       {members.map(({ id }, i) => (
         <path
           key={id}
@@ -37,6 +37,7 @@ function Picture(props: PictureProps<Assembly>) {
         />
       ))}
       {showsTerms &&
+        facts.leaders.length > 1 &&
         members.map(({ id, log }, i) => (
           <Text
             key={id}
