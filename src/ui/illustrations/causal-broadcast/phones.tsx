@@ -129,6 +129,12 @@ function Loss({
   const { isLarge } = placesOf(props);
   const [start, end, bend] = routeOf(props, a, b);
   const [x, y] = along(start, end, bend === 0 ? 0.5 : 0.72, bend);
+  // On a phone, a message between the outer members would cover the label of an inner route.
+  const inner = props.facts.phones[1]!.id;
+  const isCovered = props.messages.some(
+    ({ from, to, fate }) => fate === "flying" && from !== inner && to !== inner,
+  );
+  if (!isLarge && bend === 0 && isCovered) return null;
   return (
     <Chip
       x={x}

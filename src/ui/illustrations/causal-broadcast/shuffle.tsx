@@ -16,6 +16,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
@@ -24,6 +25,7 @@ import { CHAT, check, GOALS, meetsGoal } from "./parts/orders.ts";
 function Picture({ width, height }: PictureProps<null>) {
   const [chat, setChat] = useState(CHAT.toReversed());
   const [goal, setGoal] = useState(0);
+  const [drag, setDrag] = useState<{ readonly line: Line; readonly y: number } | null>(null);
   if (goal === 0 && meetsGoal(chat, goal)) setGoal(1);
   const font = width > 500 ? 20 : 13;
   const verdicts = check(chat);
@@ -31,6 +33,10 @@ function Picture({ width, height }: PictureProps<null>) {
   const yOf = (place: number) => height * (0.245 + 0.17 * place);
   const move = (line: Line, place: number) =>
     setChat((before) => before.filter((one) => one !== line).toSpliced(place, 0, line));
+  function drop(line: Line, y: number | undefined): void {
+    setDrag(null);
+    if (y !== undefined) move(line, Math.max(0, Math.round((y - yOf(0)) / (yOf(1) - yOf(0)))));
+  }
   return (
     <>
       <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
@@ -58,24 +64,29 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       {CHAT.map((line) => (
         <g key={line.text}>
-          <At x={0.26 * width} y={yOf(chat.indexOf(line))}>
-            <Balloon
-              width={0.4 * width}
-              height={0.15 * height}
-              hue={hueFor(line.sender)}
-              side={-1}
-            />
-            <Head
-              id={line.sender}
-              mood={isSolved ? "happy" : "neutral"}
-              x={-0.15 * width}
-              size={2 * font}
-            />
-            <Text x={font} y={-0.8 * font} text={`${line.sender}: ${line.text}`} size={font} />
-            <At x={font} y={0.8 * font}>
-              <Stamp vector={line.vector} cell={font + 4} />
+          <Grab
+            onMove={({ at }) => setDrag({ line, y: at[1] })}
+            onEnd={(last) => drop(line, last?.at[1])}
+          >
+            <At x={0.26 * width} y={drag?.line === line ? drag.y : yOf(chat.indexOf(line))}>
+              <Balloon
+                width={0.4 * width}
+                height={0.15 * height}
+                hue={hueFor(line.sender)}
+                side={-1}
+              />
+              <Head
+                id={line.sender}
+                mood={isSolved ? "happy" : "neutral"}
+                x={-0.15 * width}
+                size={2 * font}
+              />
+              <Text x={font} y={-0.8 * font} text={`${line.sender}: ${line.text}`} size={font} />
+              <At x={font} y={0.8 * font}>
+                <Stamp vector={line.vector} cell={font + 4} />
+              </At>
             </At>
-          </At>
+          </Grab>
           <Thumb
             dial={createDial(
               `The place of “${line.text}”`,

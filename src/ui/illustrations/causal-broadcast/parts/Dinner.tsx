@@ -1,9 +1,9 @@
 /** What a member expects for dinner, going by their own chat. */
 import type { Phone } from "../../../../protocols/causal-broadcast/phones.ts";
-import { At, Emblem, Text } from "../../kit/index.ts";
+import { Emblem, Text } from "../../kit/index.ts";
 
 const DINNERS = {
-  undecided: ["fork-and-knife-with-plate", "No dinner plan", "gray"],
+  undecided: [null, "No dinner plan", "gray"],
   pizza: ["pizza", "Pizza it is!", "ink"],
   noodles: ["steaming-bowl", "Noodles it is!", "ink"],
   "mix-up": ["thinking-face", "Wrong order!", "bad"],
@@ -21,9 +21,7 @@ export function Dinner({
   const [size, font] = isLarge ? [58, 16] : [42, 13];
   return (
     <>
-      <At y={-2 * font - size / 2} opacity={dinner === "undecided" ? 0.55 : 1}>
-        <Emblem name={emblem} size={size} />
-      </At>
+      {emblem && <Emblem name={emblem} y={-2 * font - size / 2} size={size} />}
       <Text y={-font - 3} text={text} hue={hue} size={font} />
     </>
   );

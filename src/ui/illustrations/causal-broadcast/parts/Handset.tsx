@@ -6,7 +6,6 @@ import {
   Clickable,
   color,
   EDGE,
-  Emblem,
   Explained,
   Mark,
   SCENERY,
@@ -292,13 +291,6 @@ export function Handset(props: HandsetProps) {
       )}
       {!ticket && !dinner && !hasTray && !isHidden && (
         <At y={height - 0.45 * tray}>
-          {height > 200 && (
-            <Emblem
-              name={isForChild ? "lion" : "guitar"}
-              y={isLarge ? -54 : -40}
-              size={isLarge ? 60 : 44}
-            />
-          )}
           <Chip text="No ticket yet" look="open" size={size} />
         </At>
       )}
