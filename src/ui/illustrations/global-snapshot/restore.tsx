@@ -16,6 +16,7 @@ import {
 } from "../kit/index.ts";
 import { Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
 import { Accusation } from "./parts/Accusation.tsx";
@@ -71,6 +72,10 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
     [shelf[0], shelf[1] + (isNarrow ? 48 : 64)],
     ...pipes.map(({ from, to }) => along(from, to, 0.35)),
   ];
+  function moveCoins([x, y]: Point): void {
+    const distances = places.map((place) => Math.hypot(place[0] - x, place[1] - y));
+    void dial.set(distances.indexOf(Math.min(...distances)));
+  }
   const balances = banks.map(({ id, balance, saved }) =>
     restored.includes(id) ? saved : nodeOf(id)?.status === "crashed" ? null : balance,
   );
@@ -158,9 +163,11 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
           <Text y={0.5 * size + 9} text={text} size={isNarrow ? 13 : 16} hue={hue} />
         </g>
       </At>
-      <At x={places[dial.value]![0]} y={places[dial.value]![1]}>
-        <Coin text={String(payment.coins)} radius={radius + 2} />
-      </At>
+      <Grab onMove={({ at }) => moveCoins(at)} onEnd={(last) => moveCoins(last?.at ?? places[0]!)}>
+        <At x={places[dial.value]![0]} y={places[dial.value]![1]}>
+          <Coin text={String(payment.coins)} radius={radius + 2} />
+        </At>
+      </Grab>
       <Thumb dial={dial} at={(i) => [places[i]![0] + 24, places[i]![1] - 15]} isBare />
       <Cheer when={hue === "good"} />
     </>

@@ -65,7 +65,7 @@ function Miscount({
 /** Labels each link with its delay. */
 function Delays(props: Props) {
   const { banks } = props.facts;
-  const [size, gap] = props.width < 500 ? [13, 30] : [20, 60];
+  const [size, gap] = props.width < 500 ? [13, 42] : [20, 60];
   return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]]) => {
     const [sender, receiver] = pair.split(" ").map((i) => banks[Number(i)]!);
     const { delay } = receiver!.inlets.find(({ from }) => from === sender!.id)!;
@@ -179,7 +179,10 @@ function Picture(props: Props) {
             <Bank id={id} balance={isHidden(id) ? null : balance} scale={scale} mood={mood} />
           </At>
           <At x={layout.photos[i]![0]} y={layout.photos[i]![1]}>
-            <Photo photo={photo} scale={photoScale} isHidden={isHidden(id)} />
+            {/* Only a role-play needs the empty frame, as a place to drag coins to. */}
+            {(photo || you !== null) && (
+              <Photo photo={photo} scale={photoScale} isHidden={isHidden(id)} />
+            )}
           </At>
         </g>
       ))}
