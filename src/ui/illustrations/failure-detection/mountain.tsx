@@ -213,7 +213,7 @@ function Amy(props: Props) {
       )}
       {(isForChild ? isShocked : facts.bill > 0) && !hasReceipt && (
         <Chip
-          x={isTight ? -2.12 * size : isStrip ? -2.5 * size : 0}
+          x={isTight ? -2.24 * size : isStrip ? -2.5 * size : 0}
           y={isTight ? -0.18 * size : isStrip ? 0.2 * size : 24 - y}
           text={bill}
           hue="bad"

@@ -14,6 +14,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
@@ -37,6 +38,7 @@ function verdictOn({ rows }: Notebook, copied: readonly string[]): { text: strin
 
 function Merge({ facts, width, height }: Props) {
   const [copied, setCopied] = useState<readonly string[]>([]);
+  const [drag, setDrag] = useState<{ readonly id: string; readonly y: number } | null>(null);
   const font = width > 500 ? 20 : 13;
   const [cy, amy] = [0.42 * height, 0.72 * height];
   const verdict = verdictOn(facts, copied);
@@ -70,14 +72,22 @@ function Merge({ facts, width, height }: Props) {
             <Head id={id} y={0.18 * height} size={2.4 * font} mood="neutral" />
             <Text y={0.28 * height} text={id} size={font} />
             {!isCopied && <Chip y={amy} text={`♥ ${had}`} size={1.4 * font} />}
-            <At y={isCopied ? amy : cy}>
-              <Chip
-                text={`♥ ${heard}`}
-                hue={!isCopied ? "purple" : heard > had ? "good" : "bad"}
-                look="solid"
-                size={1.4 * font}
-              />
-            </At>
+            <Grab
+              onMove={({ at }) => setDrag({ id, y: Math.max(cy, Math.min(amy, at[1])) })}
+              onEnd={(last) => {
+                setDrag(null);
+                if (last) void set(Number(last.at[1] > (cy + amy) / 2));
+              }}
+            >
+              <At y={drag?.id === id ? drag.y : isCopied ? amy : cy}>
+                <Chip
+                  text={`♥ ${heard}`}
+                  hue={!isCopied ? "purple" : heard > had ? "good" : "bad"}
+                  look="solid"
+                  size={1.4 * font}
+                />
+              </At>
+            </Grab>
             <Thumb
               at={(value) => [2.4 * font + 13, value ? amy : cy]}
               dial={createDial(`Count ${i + 1}`, [0, 1], [Number(isCopied), set], (value) =>

@@ -25,7 +25,7 @@ export const dollars = (amount: number): string => `$${amount.toLocaleString("en
 
 export const CLOUD = "M-40 36 A22 22 0 0 1 -38 -8 A32 32 0 0 1 24 -18 A28 28 0 0 1 38 36 Z";
 
-/** Fills an area with the sky and a snowy peak. A pale one can go behind a diagram. */
+/** Fills an area with the sky and a snowy peak. A pale one goes behind a diagram, so it has only the foothills. */
 export function Peak({ width, height, isPale }: Area & { readonly isPale?: boolean }) {
   return (
     <g transform={`scale(${width / 100} ${height / 100})`}>
@@ -36,12 +36,16 @@ export function Peak({ width, height, isPale }: Area & { readonly isPale?: boole
           opacity={0.55}
           style={{ fill: SCENERY.stone }}
         />
-        <path
-          d="M12 100 L34 56 L38 60 L50 28 L59 52 L63 49 L88 100 Z"
-          style={{ fill: SCENERY.metal }}
-        />
-        <path d="M50 28 L59 52 L63 49 L88 100 H56 L48 68 Z" style={{ fill: SCENERY.stone }} />
-        <path d="M50 28 L57.5 48 L53.5 44 L50.5 53 L47 44 L42.5 48 Z" style={{ fill: SNOW }} />
+        {!isPale && (
+          <>
+            <path
+              d="M12 100 L34 56 L38 60 L50 28 L59 52 L63 49 L88 100 Z"
+              style={{ fill: SCENERY.metal }}
+            />
+            <path d="M50 28 L59 52 L63 49 L88 100 H56 L48 68 Z" style={{ fill: SCENERY.stone }} />
+            <path d="M50 28 L57.5 48 L53.5 44 L50.5 53 L47 44 L42.5 48 Z" style={{ fill: SNOW }} />
+          </>
+        )}
         <path d="M0 86 Q20 82 36 94 H64 Q80 82 100 86 V100 H0 Z" style={{ fill: SCENERY.hill }} />
       </g>
     </g>
