@@ -57,6 +57,8 @@ export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GatePr
   const x = isMirrored ? width - server / 2 : server / 2;
   const span = (width - 6) / 3;
   const hasChart = facts.focus === "seats" || isForChild;
+  // On a phone, the crown and the cross already show every role but a candidate's.
+  const hasTitle = isWide ? !hasChart || role === "down" : !hasChart && role === "candidate";
   return (
     <>
       <Panel x={0} y={roof} width={width} height={(hasSlotNumbers ? height : belt + 11) - roof} />
@@ -91,7 +93,7 @@ export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GatePr
             )}
           </At>
         ))}
-        {(!hasChart || role === "down") && !isForChild && (
+        {hasTitle && !isForChild && (
           <Text
             x={isMirrored ? chart - 4 : width - chart + 4}
             y={roof / 2}

@@ -11,7 +11,6 @@ import {
   SCENERY,
   Scenery,
   Speech,
-  SURFACE,
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
@@ -32,7 +31,7 @@ export function Plane({
 }) {
   return (
     <At rotate={isFlying ? -9 : 0}>
-      <g strokeWidth={2} style={{ fill: SURFACE, stroke: EDGE }}>
+      <g strokeWidth={2} style={{ fill: SCENERY.stone, stroke: EDGE }}>
         <path
           d={
             isFlying
@@ -131,15 +130,6 @@ export function Terminal({
             ["balloon", "tent", "high-speed-train"].map((name, i) => (
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
             ))
-          ) : (
-            <Plane isFlying={isFlying} aboard={windows} />
-          )}
-        </At>
-      )}
-      {!isWide && !isLab && (
-        <At x={width / 2} y={height / 2} scale={0.26}>
-          {isForChild ? (
-            <Emblem name="balloon" size={150} />
           ) : (
             <Plane isFlying={isFlying} aboard={windows} />
           )}
