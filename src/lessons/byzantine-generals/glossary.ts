@@ -56,7 +56,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "All the honest friends do the same thing. If the captain is honest, they follow the captain’s plan.",
     expert:
-      "IC1: all loyal lieutenants obey the same order. IC2: if the commander is loyal, every loyal lieutenant obeys the order it sends.",
+      "IC1: all loyal lieutenants obey the same order. IC2: if the commander is loyal, every loyal lieutenant obeys the commander’s order.",
   },
   {
     id: "oral-message",
@@ -65,7 +65,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "A phone call. You know who’s talking, but not whether it’s true.",
     expert:
-      "A message that arrives unchanged (A1), whose sender the receiver knows (A2), and whose absence it notices (A3). It can’t prove what a third party said.",
+      "An unsigned message. It arrives unchanged (A1), the receiver knows who sent it (A2), and its absence can be detected (A3). It can’t prove what a third party said.",
     related: ["signed-message"],
   },
   {

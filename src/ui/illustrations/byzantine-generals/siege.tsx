@@ -136,10 +136,10 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel, hasSecondSeal
       <At x={x} y={y}>
         <Clickable
           subject={{ type: "message", id }}
-          x={-size / 2 - 3}
-          y={-size / 2 - 3}
-          width={size + 6}
-          height={size + 6}
+          x={-size / 2 - 6}
+          y={-size / 2 - 6}
+          width={size + 12}
+          height={size + 12}
         >
           {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
           {/^(signed|forged)/.test(label) && (

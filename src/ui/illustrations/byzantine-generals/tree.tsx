@@ -42,6 +42,10 @@ function Picture({
   const exposed = you === null || (obeys && deciding === null) ? traitors : [];
   const isFooled = !traitors.includes(order.from) && obeys !== null && obeys !== order.plan;
   const rowOf = (speaker: string) => branches.findIndex(({ about }) => about === speaker);
+  // The narration follows the commander's accomplice, or else the first loyal lieutenant.
+  const featured = branches.find(
+    ({ about }) => traitors.includes(about) === traitors.includes(order.from),
+  );
   const room = width / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -67,26 +71,30 @@ function Picture({
         const x = room * (i + 0.5);
         const bottom = top + step * versions.length + 4;
         const hue = result ? HUES[result] : "gray";
+        const hasFaces = i === 0 || you !== null || about === featured?.about;
+        const tokenX = hasFaces ? step / 2 : 0;
+        const half = tokenX + 0.62 * step;
         return (
           <g key={about}>
             <Text x={x} y={top / 2} text={i === 0 ? "The\norder" : `${about}\nsaid…`} size={size} />
             <rect
-              x={x - 1.12 * step}
+              x={x - half}
               y={top - 3}
-              width={2.24 * step}
+              width={2 * half}
               height={bottom - top + 3}
               rx={8}
               strokeWidth={1.6}
               style={{ fill: SCENERY.paper, stroke: EDGE }}
             />
-            {versions.map(({ from, plan }) => (
-              <At key={from} x={x} y={top + step * (i === 0 ? 0.5 : rowOf(from) + 0.5)}>
-                {exposed.includes(from) &&
-                  !exposed.includes(about) &&
-                  plan !== versions[0]!.plan && (
+            {versions.map(({ from, plan }) => {
+              const isMisquote =
+                exposed.includes(from) && !exposed.includes(about) && plan !== versions[0]!.plan;
+              return (
+                <At key={from} x={x} y={top + step * (i === 0 ? 0.5 : rowOf(from) + 0.5)}>
+                  {isMisquote && (
                     <Explained as="Misquote: a traitor changed what a loyal lieutenant said">
                       <rect
-                        x={-1.08 * step}
+                        x={tokenX - 1.58 * step}
                         y={-0.52 * step}
                         width={2.16 * step}
                         height={1.04 * step}
@@ -96,18 +104,23 @@ function Picture({
                       />
                     </Explained>
                   )}
-                <Explained as="Face: who passed on this version">
-                  <Face
-                    id={from}
-                    hasHorns={exposed.includes(from)}
-                    x={-step / 2}
-                    size={0.66 * step}
-                  />
-                </Explained>
-                {i === 0 && <Crown x={-step / 2} y={-0.34 * step} size={0.42 * step} />}
-                <Token x={step / 2} plan={plan} size={0.84 * step} />
-              </At>
-            ))}
+                  {(hasFaces || isMisquote) && (
+                    <Explained as="Face: who passed on this version">
+                      <Face
+                        id={from}
+                        hasHorns={exposed.includes(from)}
+                        x={tokenX - step}
+                        size={0.66 * step}
+                      />
+                    </Explained>
+                  )}
+                  {i === 0 && <Crown x={-step / 2} y={-0.34 * step} size={0.42 * step} />}
+                  <At opacity={hasFaces || isMisquote ? 1 : 0.6}>
+                    <Token x={tokenX} plan={plan} size={0.84 * step} />
+                  </At>
+                </At>
+              );
+            })}
             <Arrow
               from={[x, bottom + 2]}
               to={[x, votes - 0.8 * step]}

@@ -116,14 +116,11 @@ function Picture({
   const decided = isForChild ? [] : [left.id, right.id].slice(0, count - 1);
   const { floor, size } = layout;
   const column = width / count;
+  const titleOf = (liar: string) => `${column > 150 ? "If " : ""}${liar} lies`;
   const worlds = [
-    { liar: right.id, orders: [a, a], title: `If ${right.id} lies` },
-    {
-      liar: commander.id,
-      orders: [a, b],
-      title: column > 150 ? `If ${commander.id} lies` : "If she lies",
-    },
-    { liar: left.id, orders: [b, b], title: `If ${left.id} lies` },
+    { liar: right.id, orders: [a, a], title: titleOf(right.id) },
+    { liar: commander.id, orders: [a, b], title: titleOf(commander.id) },
+    { liar: left.id, orders: [b, b], title: titleOf(left.id) },
   ];
   return (
     <g>
