@@ -104,12 +104,8 @@ function Rig({
   );
   return (
     <g>
-      {!isForChild && status !== "crashed" && (
-        <Emblem
-          name="pick"
-          y={-height / 2 - 12 * scale}
-          size={(22 + 0.6 * share) * Math.max(0.7, scale)}
-        />
+      {scale === 1 && !isForChild && status !== "crashed" && (
+        <Emblem name="pick" y={-height / 2 - 12} size={22 + 0.6 * share} />
       )}
       {isBare ? (
         <Clickable subject={{ type: "node", id }} x={-23} y={-40} width={46} height={76}>
@@ -497,7 +493,7 @@ function Picture(picture: PictureProps<Town>) {
               isDashed
             />
             <Text
-              y={height - 12}
+              y={isWide ? height - 12 : street + 21}
               text={
                 pitch * count > 170
                   ? "cut off from the shop"
@@ -524,7 +520,7 @@ function Picture(picture: PictureProps<Town>) {
         />
       )}
       {miners.map((miner, i) => (
-        <At key={miner.id} x={xs.get(miner.id)!} y={middle}>
+        <At key={miner.id} x={xs.get(miner.id)!} y={middle} opacity={opened ? 0.35 : 1}>
           {won && (
             <At y={street - middle}>
               <Pile
@@ -558,6 +554,7 @@ function Picture(picture: PictureProps<Town>) {
       {isWide &&
         !links &&
         !day &&
+        !opened &&
         !facts.hasRing &&
         !isForChild &&
         you === null &&

@@ -10,14 +10,16 @@ interface ConfirmationsProps {
   readonly hasCount: boolean;
 }
 
-/** Draws a check mark on each confirming block. */
+/** Marks the confirming blocks with check marks and a bracket. */
 export function Confirmations({ places, size, hasCount }: ConfirmationsProps) {
   const [first, last] = [places[0], places.at(-1)];
   if (!first || !last) return null;
   const top = first.y - 0.8 * size - 8;
+  // Check marks would bury a long chain's small blocks, so its bracket stands alone.
+  const checked = hasCount && size < 30 ? [] : places;
   return (
     <>
-      {places.map(({ x, y }) => (
+      {checked.map(({ x, y }) => (
         <Explained
           key={x}
           as="Confirmation: the payment’s block or a later one, on the shop’s branch"

@@ -50,7 +50,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
                   <path
                     opacity={age > 0 ? 0.35 : 1}
                     d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
-                    strokeWidth={isWinner ? 3.5 : 1.2}
+                    strokeWidth={isWinner ? (isWide ? 3.5 : 2) : 1.2}
                     style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
                   />
                   {isWide && age === 0 && (
@@ -66,7 +66,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
                     y={isWide && age === 0 ? 10 : 0}
                     weight={age > 0 ? 500 : 680}
                     text={hash}
-                    hue={age > 0 || isWinner ? hue : undefined}
+                    hue={age > 0 ? hue : undefined}
                     size={font}
                   />
                 </Explained>
