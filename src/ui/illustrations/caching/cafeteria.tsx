@@ -33,7 +33,7 @@ import { WebServer } from "./parts/WebServer.tsx";
 type Props = PictureProps<Cafeteria>;
 
 const WIDE = { margin: 24, top: 14, width: 270, height: 178, row: 356, dish: 92, text: 17 };
-const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 252, dish: 46, text: 13 };
+const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 266, dish: 46, text: 13 };
 const SECOND = 1e6;
 /** The cook is worried after this many queries. */
 const RUSH = 9;
@@ -262,7 +262,7 @@ function Picture(props: Props) {
   const shown = latestOf(relevant, viewer);
   /** Returns whether a web server's lease takes up its screen, which is free while it waits. */
   const isOnScreen = ({ id, dish, lease }: Kiosk): boolean =>
-    isWide && !isForChild && !dish && lease !== null && nodeOf(id)?.status !== "crashed";
+    !isForChild && !dish && lease !== null && nodeOf(id)?.status !== "crashed";
   const isSetting = (id: string): boolean =>
     messages.some((one) => one.from === id && one.fate === "flying" && one.label.startsWith("set"));
   return (
@@ -320,13 +320,13 @@ function Picture(props: Props) {
             !isSetting(kiosk.id) &&
             (isOnScreen(kiosk) ? (
               <>
-                <At y={3} scale={1.35}>
+                <At y={isWide ? 3 : 11} scale={isWide ? 1.35 : 1.1}>
                   <Ticket number={kiosk.lease} />
                 </At>
-                <Text y={33} text="lease" size={16} />
+                {isWide && <Text y={33} text="lease" size={16} />}
               </>
             ) : (
-              <Ticket x={isWide ? 66 : 18} y={isWide ? 24 : 36} number={kiosk.lease} />
+              <Ticket x={isWide ? 66 : 18} y={24} number={kiosk.lease} />
             ))}
         </At>
       ))}

@@ -96,11 +96,12 @@ export function WebServer({
           </Machine>
         </>
       )}
-      {words && (
+      {/* A phone has room only for bad news. The screen already shows the dish. */}
+      {words && (isWide || isHurt || isOld || status !== "up") && (
         <Chip
-          x={isWide ? 0 : -10}
-          y={height / 2 + (!isWide ? 30 : you === id || isForChild ? 33 : 22)}
-          text={isWide || isHurt || isOld || status !== "up" ? words : (dish ?? words)}
+          x={isWide ? 0 : you === id ? 62 : -10}
+          y={height / 2 + (!isWide ? 17 : you === id || isForChild ? 33 : 22)}
+          text={words}
           size={isWide ? 15 : 13}
           hue={isHurt ? "bad" : isOld || status === "paused" ? "warning" : "gray"}
           look={isHurt ? "solid" : "soft"}
