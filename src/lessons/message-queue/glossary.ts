@@ -20,7 +20,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Rosa’s nod to a waiter, or a cook’s bell. It means, “You can forget about this one.”",
     expert:
-      "A message that transfers responsibility, so that its receiver can forget the job. From broker to producer, it’s a publisher confirm. From worker to broker, it’s permission to delete (DeleteMessage in SQS).",
+      "A message that transfers responsibility, so that whoever receives the ack can forget the job. From broker to producer, it’s a publisher confirm. From worker to broker, it’s permission to delete (DeleteMessage in SQS).",
     related: ["message-broker", "visibility-timeout", "outcome-unknown"],
   },
   {

@@ -203,6 +203,15 @@ function Picture(props: PictureProps<Mailroom>) {
   const rejected = isDeciding ? [] : current.filter(isRejection);
   const isDelivering = current.some((one) => one.from === broker && isJob(one));
   const labels = !facts.isLab ? "replies and losses" : isWide ? "replies" : "none";
+  // On a phone, a lost message's label would cover the belt. In a crowd, the workers' acks are routine.
+  const isCrowd = facts.fans.length > desks.length && you === null;
+  const deskLabels = facts.isLab
+    ? labels
+    : isCrowd
+      ? "none"
+      : isWide || isForChild
+        ? labels
+        : "replies";
   const chute = { messages, parcel, isDeciding: isSecret, labels } as const;
   const [middle, street] = [width / 2, isWide ? 32 : 30];
   const house = (
@@ -262,7 +271,8 @@ function Picture(props: PictureProps<Mailroom>) {
         const x = (width * (i + 0.5)) / desks.length;
         // The desk reports a lost ack only once the link has stopped labeling it.
         const latest = messages.findLast(({ from, to }) => [from, to].includes(desk.id));
-        const isOnLink = !facts.isLab && latest?.fate === "lost" && isReply(latest);
+        const isOnLink =
+          deskLabels === "replies and losses" && latest?.fate === "lost" && isReply(latest);
         const isCurrent = [...facts.queue, ...facts.fans.slice(-1)].some(
           ({ name }) => name === desk.job?.name,
         );
@@ -280,6 +290,7 @@ function Picture(props: PictureProps<Mailroom>) {
             </At>
             <Chute
               {...chute}
+              labels={deskLabels}
               a={broker}
               b={desk.id}
               from={[x, belt + (isWide ? 0 : 4)]}

@@ -71,6 +71,8 @@ interface CountdownProps {
   readonly visibility: number;
   readonly time: number;
   readonly isWide: boolean;
+  /** The only job in the queue has room for its seconds, even on a phone. */
+  readonly isAlone: boolean;
 }
 
 /** Draws a hidden job's visibility timeout, and its number of deliveries once that's more than one. */
@@ -80,11 +82,12 @@ function Countdown({
   time,
   isWide,
   hasTimer,
+  isAlone,
 }: CountdownProps) {
   const { isForChild } = useEnvironment();
   const left = visibleAt === null || !hasTimer ? null : Math.max(0, visibleAt - time);
   const size = isWide ? 22 : 16;
-  const hasSeconds = isWide && !isForChild;
+  const hasSeconds = (isWide || isAlone) && !isForChild;
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
   const count = tries > 1 || (hasTimer && tries === 1 && left === null) ? `try ${tries}` : null;
   return (
@@ -94,10 +97,12 @@ function Countdown({
           as="Visibility timeout: how much longer the broker waits for a worker’s ack"
           forChild="Egg timer: how much longer Rosa waits for the bell"
         >
-          <Timer x={hasSeconds ? -21 : 0} left={left / visibility} size={size} />
+          <Timer x={hasSeconds && isWide ? -21 : 0} left={left / visibility} size={size} />
         </Explained>
       )}
-      {left !== null && hasSeconds && <Text x={-7} text={seconds} anchor="start" hue="orange" />}
+      {left !== null && hasSeconds && (
+        <Text x={isWide ? -7 : 13} text={seconds} anchor="start" hue="orange" />
+      )}
       {count && !isForChild && (
         <Text
           y={left === null ? 0 : isWide ? -22 : -18}
@@ -192,17 +197,6 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
               style={{ fill: "none", stroke: FAINT }}
             />
           )}
-          {!isForChild &&
-            !isDown &&
-            Math.min(i + 0.5, capacity - i - 0.5) * slot > (isWide ? 160 : 88) &&
-            i > 1 &&
-            i < capacity - 2 && (
-              <path
-                d="M0 5 l-5 4 l5 4 M7 5 l-5 4 l5 4"
-                strokeWidth={1.5}
-                style={{ fill: "none", stroke: EDGE }}
-              />
-            )}
         </At>
       ))}
       <Text
@@ -253,6 +247,7 @@ export function Belt({ facts, width, height, time, isDeciding, isDelivering = fa
                   {...{ job, visibility, time }}
                   hasTimer={facts.hasTimers}
                   isWide={isWide && slot > 60}
+                  isAlone={queue.length === 1 && !isPlanning}
                 />
               </At>
             )}
