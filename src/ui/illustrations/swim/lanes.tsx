@@ -140,6 +140,7 @@ function Detours(props: Props) {
   return (
     <g>
       {!isForChild &&
+        width > 500 &&
         [0.1, 0.2, 0.88].map((x, i) => (
           <At key={x} x={x * width} y={(0.84 + 0.05 * (i % 2)) * height} scale={size / 64}>
             <Duck status="up" />

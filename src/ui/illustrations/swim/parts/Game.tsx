@@ -230,28 +230,23 @@ export function Game({ under, markOf, ...props }: GameProps) {
       ) : (
         <g pointerEvents="none">
           <Pool y={depth} width={width} height={height - 2 * depth} />
-          {facts.players.map(({ id, status }) => (
-            <At
-              key={id}
-              // The ducks at the ends stay in the corners, which the arrows don't use.
-              x={
-                xOf(id) +
-                width *
-                  (xOf(id) < 0.2 * width
-                    ? -0.06
-                    : xOf(id) > 0.8 * width
-                      ? 0.06
-                      : isNarrow
-                        ? 0.048
-                        : 0.022)
-              }
-              y={height / 2 + (isFar(id) ? -1 : 1) * (height / 2 - depth - (isNarrow ? 21 : 29))}
-              scale={isNarrow ? 0.55 : 0.9}
-              opacity={isFocused && !cast.includes(id) ? 0.55 : 1}
-            >
-              <Duck status={status} />
-            </At>
-          ))}
+          {/* A phone's pool has no room for both ducks and messages. */}
+          {!isNarrow &&
+            facts.players.map(({ id, status }) => (
+              <At
+                key={id}
+                // The ducks at the ends stay in the corners, which the arrows don't use.
+                x={
+                  xOf(id) +
+                  width * (xOf(id) < 0.2 * width ? -0.06 : xOf(id) > 0.8 * width ? 0.06 : 0.022)
+                }
+                y={height / 2 + (isFar(id) ? -1 : 1) * (height / 2 - depth - 29)}
+                scale={0.9}
+                opacity={isFocused && !cast.includes(id) ? 0.55 : 1}
+              >
+                <Duck status={status} />
+              </At>
+            ))}
         </g>
       )}
       {isIdle &&

@@ -17,7 +17,7 @@ export function Pool({ y, width, height }: PoolProps) {
       <g strokeWidth={8} strokeLinecap="butt" style={{ fill: "none", stroke: SCENERY.paper }}>
         <rect {...box} fillOpacity={0.4} strokeWidth={11} style={{ fill: SURFACE, stroke: EDGE }} />
         <rect {...box} />
-        <rect {...box} strokeDasharray="14 14" style={{ stroke: tint("cyan", 0.45) }} />
+        <rect {...box} strokeDasharray="14 14" style={{ stroke: tint("cyan", 0.18) }} />
       </g>
     </>
   );
