@@ -217,7 +217,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           })}
         />
       ))}
-      {facts.hasSlowLink && isWide && !isSplit && deciding === null && (
+      {facts.hasSlowLink && !isSplit && deciding === null && (
         <>
           <path
             d={`M${at("n1")[0]} ${level} H${at(ids.at(-1)!)[0]}`}
@@ -228,7 +228,12 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             as="Slow link: a message takes a second or more"
             forChild="Snail: airplanes are slow here"
           >
-            <Emblem name="snail" x={width / 2} y={level - 16} size={32} />
+            <Emblem
+              name="snail"
+              x={width / 2}
+              y={level + (isWide ? -16 : 20)}
+              size={isWide ? 32 : 26}
+            />
           </Explained>
         </>
       )}
