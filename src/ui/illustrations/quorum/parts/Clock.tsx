@@ -49,6 +49,14 @@ export function Clock({
         <Emblem name="alarm-clock" size={22} />
       </At>
     );
+  // On a phone, the label stays clear of the messages between neighbors.
+  if (skew !== 0 && !isWide && body > 80)
+    return (
+      <>
+        <Chip y={-12} text={text} hue="bad" size={13} />
+        <Emblem name="alarm-clock" x={body / 2 - 14} y={12} size={20} />
+      </>
+    );
   return (
     skew !== 0 && (
       <At x={Math.min(body / 2, width - xOf(id) - 16)} y={-4}>

@@ -98,10 +98,11 @@ export function Mail({
   const isTight = layout.isLab && !layout.isWide;
   const isCrowded = !layout.isWide && ids.length > 3;
   // When nothing else is in flight, the responses that completed a read stay in the picture, unless they would hide a cut.
-  // A phone with five replicas has no room for them, and they would distract from a pending handoff.
+  // A phone with five replicas or the toy's grid has no room for them, and they would distract from a pending handoff.
   const answers =
     !copies.some(({ isStandIn, owes }) => isStandIn && owes.length > 0) &&
     !isCrowded &&
+    (layout.isWide || !dialFor("set r")?.isLive) &&
     !layout.isLab &&
     !hasControls &&
     last?.stage === "done" &&

@@ -22,6 +22,8 @@ const FULL = {
     arches: [17, 38, 48, 58, 80],
   },
 };
+/** On a phone, Carol stands right above the replicas, so their links have to pass under her name. */
+const ARCHES_UNDER_CAROL = [13, 26];
 /** The lab has a note where the street would be. */
 const LAB = {
   wide: {
@@ -54,7 +56,12 @@ const STACKED = {
   arches: [11, 21, 21, 21],
 };
 
-export function layOut({ copies, lab }: Store, width: number, height: number, isRolePlay: boolean) {
+export function layOut(
+  { clients, copies, lab }: Store,
+  width: number,
+  height: number,
+  isRolePlay: boolean,
+) {
   const isWide = width > 500;
   const parts = height < 250 ? STACKED : (lab ? LAB : FULL)[isWide ? "wide" : "narrow"];
   const [left, right] = isWide
@@ -76,6 +83,7 @@ export function layOut({ copies, lab }: Store, width: number, height: number, is
     /** The replicas that a coordinator asks first. */
     ids: copies.flatMap(({ id, isStandIn }) => (isStandIn ? [] : id)),
     top: parts.top - lift,
+    arches: parts === FULL.narrow && clients.length > 2 ? ARCHES_UNDER_CAROL : parts.arches,
     /** Where the first quorum's tray begins. */
     trays: parts.top + parts.tall + 6,
     /** The width of a replica. */
