@@ -64,7 +64,8 @@ function causesOf({ updates }: Party, label: string, known: readonly string[] = 
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { nodeOf, isForChild, isChallenge, isPlanning, plan, isCut, measure } = useEnvironment();
+  const { actionOn, nodeOf, isForChild, isChallenge, isPlanning, plan, isCut, measure } =
+    useEnvironment();
   const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
@@ -81,6 +82,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       : undefined;
   const isEverywhere = (value: string) =>
     replicas.every((id) => nodeOf(id)?.view.cells.some(({ text }) => text.endsWith(value)));
+  // On a phone, a warning would crowd the van's claims or cover the button on the link to the guest.
+  const hasWarningOn = (id: string) =>
+    (id !== "n3" || !held) &&
+    (isLab || width > 500 || (!isVan && !actionOn({ type: "link", from: id, to: guestOf(id) })));
   const drivers = driversIn(requests);
   const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
@@ -192,7 +197,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           const isCrossing = notes.some(
             (other) => other.from !== one.from && Math.abs(placeOf(other)[0] - x) < 6.2 * size,
           );
-          if (isLocal && (arc === 0 || (held && a === "n3")))
+          if (isLocal && (arc === 0 || (isVan && width < 500) || (held && a === "n3")))
             return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
           if (hasEnvelopes) return <Envelope key={one.id} x={x} y={y} hue={hue} />;
           const reach =
@@ -326,8 +331,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             <Sign
               id={id}
               isHidden={deciding !== null && deciding !== id}
-              isTight={height === 330 && !isLab}
-              hasWarning={id !== "n3" || !held}
+              hasWarning={hasWarningOn(id)}
             />,
           )}
         </At>
@@ -409,7 +413,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           170: { x: x - 20 * side, y: guestY, side: side < 0 ? "right" : "left" },
         } as const;
         // The link starts below the board's warning, so that it doesn't cross the words.
-        const hasWarning = nodeOf(id)?.view.severity === "warning" && !held;
+        const hasWarning = nodeOf(id)?.view.severity === "warning" && !held && hasWarningOn(id);
         const hasGap = height === 450 || hasWarning;
         const [from, to]: [Point, Point] =
           height === 190

@@ -9,14 +9,12 @@ const CLAIMANTS = { bob: "c2", carol: "c3" };
 interface SignProps {
   readonly id: string;
   readonly isHidden: boolean;
-  /** Raises the warning if the board has room, to clear the button on a link just below the board. */
-  readonly isTight?: boolean;
   /** False if the picture shows what the replica is waiting for in another way. */
   readonly hasWarning: boolean;
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
+export function Sign({ id, isHidden, hasWarning }: SignProps) {
   const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
@@ -87,12 +85,7 @@ export function Sign({ id, isHidden, isTight = false, hasWarning }: SignProps) {
         </At>
       )}
       {hasWarning && severity === "warning" && caption && !isHidden && (
-        <Chip
-          y={hasClaims ? 51 : isTight && !food ? 39 : 49}
-          text={caption}
-          hue="warning"
-          size={13}
-        />
+        <Chip y={hasClaims ? 51 : 49} text={caption} hue="warning" size={13} />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>
