@@ -55,11 +55,11 @@ const messages: MessageStyles<ClientReply | Compare | Missing> = {
   },
 };
 
-/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `A #2`. */
+/** Returns a ticket for each entry of the vector that the session sends with its requests, such as `A:2`. */
 function ticketsOf(session: Session) {
   return Object.entries(join(needs(session, "read"), needs(session, "write")))
     .toSorted(([, a], [, b]) => a - b)
-    .map(([id, counter]) => ({ text: `${id} #${counter}` }));
+    .map(([id, counter]) => ({ text: `${id}:${counter}` }));
 }
 
 const PICTURES = { day: "balloons", cake: "cake", band: "drum" } as const;

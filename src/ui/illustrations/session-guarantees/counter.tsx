@@ -92,7 +92,7 @@ function Picture({ width, height }: PictureProps<object>) {
         </Booth>
       </At>
       {PEERS.map(({ id, name }, row) => (
-        <At key={id} y={(0.215 + 0.205 * row) * height}>
+        <At key={id} y={(0.185 + 0.215 * row) * height}>
           <Text
             x={xOf(0) + 4}
             y={-1.7 * size}
@@ -116,8 +116,7 @@ function Picture({ width, height }: PictureProps<object>) {
               seen[id]!,
               (number) => setSeen((old) => ({ ...old, [id]: number })),
             ])}
-            at={(number) => [xOf(number), 0]}
-            isBare
+            at={(number) => [xOf(number), 1.65 * size]}
           />
         </At>
       ))}

@@ -65,7 +65,7 @@ function Picture({ width, height }: PictureProps<object>) {
         >
           <Panel x={3 - across / 2} y={3 - down / 2} width={across - 6} height={down - 6} />
           <Text y={-0.38 * down} text={name} hue="blue" size={size} weight={800} />
-          <At y={(isWide ? -0.04 : -0.09) * down} scale={scale}>
+          <At y={-0.04 * down} scale={scale}>
             <At x={result ? (isWide ? -62 : -50) : -42}>
               <Page value={before} />
               <Text y={34} text={i < 2 ? "wrote" : "saw"} size={13} />
@@ -86,8 +86,8 @@ function Picture({ width, height }: PictureProps<object>) {
             </At>
           </At>
           <Text
-            y={(isWide ? 0.39 : 0.36) * down}
-            text={`Prevents${isWide ? " " : "\n"}“${story}”`}
+            y={0.39 * down}
+            text={`${isWide ? "Prevents " : ""}“${story}”`}
             size={isWide ? 17 : 13}
           />
         </At>
