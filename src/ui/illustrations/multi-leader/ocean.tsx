@@ -122,8 +122,9 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     !nodeOf("c2")?.outcomes?.latest.text.includes("nuts") &&
     rule === "merge" &&
     sites.every(({ row, got }) => got.some(hasNuts) && !row.some(hasNuts));
-  // The boat leaves before a comparison or a cable needs its place.
+  // The boat leaves before a comparison or a cable needs its place. On a phone, it leaves once someone has a ticket.
   const isCalm =
+    (isWide || Object.keys(flights).length === 0) &&
     !isChallenge &&
     !hasIsland &&
     !disagrees &&
@@ -253,7 +254,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 b={far}
                 from={mirror(side, [person[0] + tall / 2, y])}
                 to={mirror(1 - side, [wall, base - 14])}
-                bend={isWide ? -42 : -38}
+                bend={isWide ? -42 : side ? -38 : 38}
                 messages={news}
                 // On a phone, a label would cover the client's bubble in flight, or the leader's last two writes once it's lost.
                 hasLabel={isWide || (!isInFlight && (gap === 0 || !isCut(client, far)))}
@@ -268,7 +269,12 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
             />
             <Chip x={x} y={y + tall / 2 + 8} text={client} size={size} />
             {isKnown && (isWide || (!isPlanning && !hasIsland)) && (
-              <Remark id={client} {...{ rule, flight, disagrees, size }} {...bubble} />
+              <Remark
+                id={client}
+                isBrief={!isWide && sites.some(({ got }) => got.length > 1)}
+                {...{ rule, flight, disagrees, size }}
+                {...bubble}
+              />
             )}
             {rule === "merge" && own && (
               <At x={ticketX} y={ticketY} scale={props}>

@@ -13,9 +13,11 @@ interface RemarkProps extends Omit<ComponentProps<typeof Bubble>, "text" | "hue"
   readonly flight: Flight | undefined;
   /** Whether the two leaders have settled on different plans. */
   readonly disagrees: boolean;
+  /** Leaves out a routine confirmation, which the ticket already shows. */
+  readonly isBrief: boolean;
 }
 
-export function Remark({ id, rule, flight, disagrees, ...bubble }: RemarkProps) {
+export function Remark({ id, rule, flight, disagrees, isBrief, ...bubble }: RemarkProps) {
   const { nodeOf, isForChild } = useEnvironment();
   const node = nodeOf(id);
   const heard = node?.outcomes?.latest.text ?? "";
@@ -47,6 +49,7 @@ export function Remark({ id, rule, flight, disagrees, ...bubble }: RemarkProps) 
   if (hasRead) return usual;
   if (wait >= LONG_WAIT)
     return say(isForChild ? "Finally!" : `Finally! That\ntook ${formatTime(wait)}.`, "warning");
+  if (isBrief) return null;
   return say(
     isForChild
       ? "All packed!"
