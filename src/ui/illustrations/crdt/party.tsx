@@ -264,7 +264,7 @@ function Exchange({
           <Board
             id={id}
             {...board}
-            legs={isPair && !isPlanning ? 0.71 * height - edge(i, 0, 1)[1] : 0}
+            legs={isWide && isPair && !isPlanning ? 0.71 * height - edge(i, 0, 1)[1] : 0}
           >
             {deciding !== null && deciding !== id ? (
               <Mark kind="unknown" y={inside.height / 2} size={40} />
