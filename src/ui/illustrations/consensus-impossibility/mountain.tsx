@@ -46,10 +46,11 @@ const PINES = [
   [0.96, 0.52],
 ] as const;
 
-const signpostOf = (horizon: number, props: number): Point => [
-  props < 1 ? 107 : 196,
-  horizon - 40 * props,
-];
+/** Returns the signpost's position. On a phone, it stands below the cabin, unless the hikers need that spot. */
+function signpostOf({ horizon, props }: Layout, width: number, { decisions }: Mountain): Point {
+  if (props === 1) return [196, horizon - 40];
+  return [decisions.includes(1) ? width - 52 : 52, horizon + 66];
+}
 
 function Landscape({
   facts,
@@ -57,12 +58,17 @@ function Landscape({
   height,
   time,
   deciding,
-  layout: { horizon, props },
+  layout,
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
+  const { horizon, props } = layout;
   const { isForChild } = useEnvironment();
   const { fallback, hikers, decisions } = facts;
-  const hasSignpost = fallback !== null && facts.blizzard?.wait === undefined && height > 300;
-  const signpost = signpostOf(horizon, props);
+  const hasSignpost =
+    fallback !== null &&
+    facts.blizzard?.wait === undefined &&
+    height > 300 &&
+    (props === 1 || decisions.length < 2);
+  const signpost = signpostOf(layout, width, facts);
   const flakes =
     decisions.length > 0
       ? 0
@@ -98,14 +104,13 @@ function Landscape({
             <Chip
               text={`Fallback${isForChild ? "" : ":"}\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
               hue={fallback === "coin" ? "warning" : hueFor(fallback)}
-              x={props < 1 && fallback === 0 ? -7 : 0}
               points={fallback === "coin" ? undefined : fallback === 1 ? "left" : "right"}
               size={props < 1 ? 13 : 16}
             />
           </Explained>
         </At>
       )}
-      {height > 300 &&
+      {layout === WIDE &&
         PINES.filter(([x]) => deciding !== null || !decisions.includes(x < 0.5 ? 1 : 0)).map(
           ([x, y]) => (
             <At key={x} x={x * width} y={y * height} scale={props}>
@@ -229,7 +234,7 @@ function Picture(given: PictureProps<Mountain>) {
   const obstacles = [
     ...places,
     ...(facts.isHostile ? [[imp[0], imp[1] + 24 * props] as const] : []),
-    ...(facts.fallback === null ? [] : [signpostOf(layout.horizon, props)]),
+    ...(facts.fallback === null ? [] : [signpostOf(layout, width, facts)]),
   ];
   const canJoke = layout === WIDE && !isLab;
   const moodOf = ({ id, step, round }: Hiker): Mood => {

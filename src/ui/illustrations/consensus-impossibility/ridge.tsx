@@ -45,8 +45,9 @@ function Slopes({ facts, width, height, time }: PictureProps<Ridge>) {
         style={{ fill: tint("blue", 0.07) }}
       />
       <path
-        d={`M${0.22 * width} ${ground} L${middle} ${peak} L${0.78 * width} ${ground} Z`}
-        style={{ fill: tint("blue", 0.07) }}
+        d={`M${0.22 * width} ${ground} L${middle} ${peak} L${0.78 * width} ${ground}`}
+        strokeWidth={2}
+        style={{ fill: tint("blue", 0.07), stroke: tint("blue", 0.5) }}
       />
       {([1, 0] as const).map((value) => {
         const xAt = (share: number) => middle + (value === 1 ? -share : share) * width;
