@@ -18,7 +18,7 @@ export function Books({ hits, isLarge }: BooksProps) {
         width={book - 2}
         height={1.3 * book}
         rx={3}
-        strokeWidth={2.5}
+        strokeWidth={isLarge ? 2.5 : 1.5}
         style={{ fill: SCENERY.paper, stroke: color(shardHue(shard)) }}
       />
       <Text text={String(score)} size={isLarge ? 15 : 13} />

@@ -112,25 +112,29 @@ export function Bookcase({
                   : { fill: SCENERY.paper }
               }
             />
-            {SPINES.map((tall, i) => (
-              <rect
-                key={i}
-                x={i * spine}
-                y={-tall * shelf}
-                width={spine - 1.5}
-                height={tall * shelf}
-                rx={1.5}
-                style={{
-                  fill: row && !isSpareAsked ? tint(shardHue(shard), 0.4) : color(shardHue(shard)),
-                }}
-              />
-            ))}
+            {/* On a phone, the label would hide all but the edges of the books. */}
+            {isRoomy &&
+              SPINES.map((tall, i) => (
+                <rect
+                  key={i}
+                  x={i * spine}
+                  y={-tall * shelf}
+                  width={spine - 1.5}
+                  height={tall * shelf}
+                  rx={1.5}
+                  style={{
+                    fill:
+                      row && !isSpareAsked ? tint(shardHue(shard), 0.4) : color(shardHue(shard)),
+                  }}
+                />
+              ))}
             <Chip
               x={width / 2 - 7}
               y={isRoomy ? -20 : -14}
               text={`${row && !isForChild ? "Spare" : "Shard"} ${shard}`}
               size={13}
               hue={shardHue(shard)}
+              look={isRoomy || (row && !isSpareAsked) ? "soft" : "solid"}
             />
           </At>
         ))}
