@@ -63,6 +63,13 @@ test("on a short phone, a narrated picture is legible, and its text starts in vi
   await expect(reader.button("Next")).toBeInViewport({ ratio: 1 });
 });
 
+test("a lesson's own text asks for a tap instead of a click", async ({ page }) => {
+  await visit(page, "#/lock-lease?scene=final");
+  const card = page.getByRole("region", { name: "Final challenge" });
+  await expect(card).toContainText(/\btap\b/i);
+  await expect(card).not.toContainText(/click/i);
+});
+
 test("in landscape, the answers appear next to the canvas", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");

@@ -1,8 +1,10 @@
-import { memo, useEffect, useSyncExternalStore } from "react";
+import { memo, useEffect, useMemo, useSyncExternalStore } from "react";
 import { useStore } from "zustand";
 import { findTitled } from "../../lessons/catalog/titles.ts";
 import { currentAddress, onNavigation } from "../components/address.ts";
 import { useLab, usePage } from "../components/lab-context.ts";
+import { withTouchVerbs } from "../components/touch-words.ts";
+import { TOUCH, useMedia } from "../components/use-media.ts";
 import { assignedTask } from "../store/assigned-task.ts";
 import { isCustomLesson } from "../store/lesson-loader.ts";
 import type { Page } from "../store/page.ts";
@@ -79,6 +81,12 @@ export function App() {
   const hasToast = usePage((page) => page.toast !== null);
   const showsRun = route === "lesson" || route === "scenes";
   const task = useStore(assignedTask);
+  const isTouch = useMedia(TOUCH);
+  const rename = showsRun && names ? names.rename : asWritten;
+  const reword = useMemo(
+    () => (showsRun && isTouch ? (text: string) => withTouchVerbs(rename(text)) : rename),
+    [rename, showsRun, isTouch],
+  );
   return (
     <>
       <Router />
@@ -88,7 +96,7 @@ export function App() {
         </LazyBoundary>
       )}
       <LazyBoundary key={route} failure={<LoadError isPage />}>
-        <NamesContext value={showsRun && names ? names.rename : asWritten}>
+        <NamesContext value={reword}>
           <RunViewContext value={WorkedRun}>
             <Layout />
           </RunViewContext>

@@ -20,7 +20,7 @@ import app from "./App.module.css";
 import styles from "./Workspace.module.css";
 import { designInsets } from "./design-insets.ts";
 import { LazyCanvasMenu } from "./LazyCanvasMenu.tsx";
-import { NARROW_SANDBOX, PHONE, useMedia } from "../components/use-media.ts";
+import { NARROW_SANDBOX, PHONE, TOUCH, useMedia } from "../components/use-media.ts";
 import { useRoomyCanvas } from "./use-roomy-canvas.ts";
 import { lazy } from "../components/lazy.tsx";
 
@@ -79,7 +79,7 @@ export function CanvasBox({ legend = true }: { readonly legend?: boolean }) {
   const inWorkshop = usePage((page) => isWorkshop(page.route));
   const phone = useMedia(PHONE);
   const narrow = useMedia(NARROW_SANDBOX);
-  const touch = useMedia("(pointer: coarse)");
+  const touch = useMedia(TOUCH);
   const workshopInsets = usePage((page) => (page.cast ? "failure" : "workshop"));
   const labInsets = isLab
     ? INSETS[inWorkshop ? workshopInsets : roomy ? "roomy" : "compact"]
@@ -174,7 +174,7 @@ function LabOverlay({
 }: Readonly<Record<"legend" | "top" | "showsPicture", boolean>>) {
   const canSwitch = usePage(hasPicture);
   const phone = useMedia(PHONE);
-  const touch = useMedia("(pointer: coarse)");
+  const touch = useMedia(TOUCH);
   const links = usePage((page) => page.manifest?.links);
   if (links === undefined) return null;
   return (

@@ -18,3 +18,6 @@ export const PHONE = "(max-width: 760px)";
 
 /** The Sandbox also has a palette, so it uses its phone layout on small tablets and on a phone held sideways. */
 export const NARROW_SANDBOX = "(max-width: 1000px)";
+
+/** The media query for a device that is mainly used with a finger. */
+export const TOUCH = "(pointer: coarse)";

@@ -1,12 +1,12 @@
 import { PageHeader } from "../../features/header/PageHeader.tsx";
 import { Home } from "../../features/home/Home.tsx";
-import { useMedia } from "../../components/use-media.ts";
+import { TOUCH, useMedia } from "../../components/use-media.ts";
 import { LiveCluster } from "./LiveCluster.tsx";
 
 /** The home page, at `#/`. */
 export function HomePage() {
   const narrow = useMedia("(max-width: 760px)");
-  const touch = useMedia("(pointer: coarse)");
+  const touch = useMedia(TOUCH);
   return (
     <>
       <PageHeader />

@@ -17,8 +17,8 @@ export function Overview() {
   return (
     <>
       <p className={styles.quiet}>
-        Pick a node below, or right-click or long-press a node, link, or message on the canvas and
-        choose “Inspect.”
+        Pick a node below, or right-click a node, link, or message on the canvas and choose
+        “Inspect.”
       </p>
       <ul className={styles.nodes}>
         {sample.map((info) => {

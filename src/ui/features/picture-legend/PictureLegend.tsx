@@ -2,7 +2,6 @@ import { useState } from "react";
 import { useInPhase, usePage } from "../../components/lab-context.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
-import { clickWord } from "../scenes/click-word.ts";
 import { EntryText } from "./EntryText.tsx";
 import styles from "./PictureLegend.module.css";
 import { Sample } from "./Sample.tsx";
@@ -28,7 +27,7 @@ export function PictureLegend() {
   return (
     <div className={styles.legend}>
       <p aria-hidden="true">
-        In the picture <small>{clickWord()} one to find it</small>
+        In the picture <small>Click one to find it</small>
       </p>
       <ul aria-label="In the picture">
         {symbols.map((symbol) => {

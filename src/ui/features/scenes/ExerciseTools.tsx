@@ -11,7 +11,6 @@ import type { Playing } from "../../store/exercise-moves.ts";
 import { clientRequests } from "../../store/scripts.ts";
 import { Parameters } from "../controls/Parameters.tsx";
 import { ClientForm } from "../inspect/ClientForm.tsx";
-import { clickWord } from "./click-word.ts";
 import styles from "./Exercise.module.css";
 import { instructionsOf, liesInPicture } from "./exercise-instructions.ts";
 import { useLinkClicks } from "../../illustrations/kit/use-link-clicks.ts";
@@ -77,7 +76,7 @@ export function ExerciseTools({ playing }: { readonly playing: Playing }) {
         return (
           <div key={text} className={styles.instruction}>
             <Icon aria-hidden="true" />
-            <p>{text.replace("Click", clickWord())}</p>
+            <p>{text}</p>
             {type === "heal" && healsAll && (
               <Button onClick={() => act("heal")}>
                 {isChild ? "Fix every line" : "Heal all links"}

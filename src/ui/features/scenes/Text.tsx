@@ -1,6 +1,8 @@
 import { useCallback, useState } from "react";
 import { createPortal } from "react-dom";
 import type { Html } from "../../../lessons/catalog/lesson-scenes.ts";
+import { withTouchVerbs } from "../../components/touch-words.ts";
+import { TOUCH, useMedia } from "../../components/use-media.ts";
 import { TermLink } from "../explain/TermLink.tsx";
 import styles from "./Scenes.module.css";
 
@@ -16,13 +18,14 @@ interface TermSlot {
 /** Shows HTML that the build made from a lesson's Markdown, with a `TermLink` for each glossary term. */
 export function Text({ html }: { readonly html: Html }) {
   const [slots, setSlots] = useState<readonly TermSlot[]>([]);
+  const isTouch = useMedia(TOUCH);
   const fill = useCallback(
     (root: HTMLElement | null): void => {
       if (!root) return;
-      root.innerHTML = html;
+      root.innerHTML = isTouch ? withTouchVerbs(html) : html;
       setSlots([...root.querySelectorAll<HTMLElement>("[data-term]")].map(toSlot));
     },
-    [html],
+    [html, isTouch],
   );
   return (
     <>
