@@ -33,6 +33,18 @@ test("a right-click in the picture opens the node's menu", async ({ page }) => {
   await expect.poll(() => lab.statusOf("g2")).toBe("paused");
 });
 
+test("a child's lab opens with the picture, and its menu uses the story's words", async ({
+  page,
+}) => {
+  const lab = new Lab(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/two-generals/lab?level=five");
+  await expect(lab.button("Show network")).toBeVisible();
+  await lab.picture.locator('[data-subject="node g2"]').first().click({ button: "right" });
+  await page.getByRole("menuitem", { name: "Freeze" }).click();
+  await expect.poll(() => lab.statusOf("g2")).toBe("paused");
+});
+
 test("a line drawn on the picture partitions the network", async ({ page }) => {
   const lab = await openPicture(page, "cap");
   await lab.goTo(2);

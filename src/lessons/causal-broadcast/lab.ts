@@ -9,6 +9,7 @@ export const lab: LabGuide = {
       "With the hold-back queue on, the members run CBCAST, which implements [causal broadcast](term:causal-broadcast) with vector timestamps. They repair losses by periodically exchanging vectors.",
   },
   picture: "lab-phones",
+  phoneHeight: 630,
   mainSetting: { rule: "hold-back-queue" },
   traffic: workloadTraffic,
   start: ["fire ann nextQuestion"],

@@ -212,6 +212,8 @@ export function createRunLoader({
     page.setState({ embed, lecture, ...(before.lecture && { compared: null }) });
     if (present && !target.embed) page.setState({ presenter: true });
     if (level) page.setState({ level });
+    // The network shows versions and vectors, so a child starts with the story's picture.
+    if (page.getState().level === "five") page.setState({ prefersPicture: true });
     const rejection = await openTarget(target);
     if (address !== routed) return rejection;
     // When leaving a guided lesson, reset the speed and the pointer tool. The lesson's speed is too slow for a whole
@@ -377,7 +379,7 @@ export function createRunLoader({
    * had scheduled for later.
    */
   async function continueInLab(): Promise<Rejection | null> {
-    const { lesson, manifest, staged } = page.getState();
+    const { lesson, manifest, staged, level } = page.getState();
     // A design opens as a copy, which leaves the user's own work alone.
     if (staged && manifest?.design) {
       const reply = await simulation.request({ type: "record" });
@@ -392,7 +394,7 @@ export function createRunLoader({
     // A round of the final challenge is full of faults that the lab's suggestions don't expect.
     const continues = staged !== null && left.at !== FINAL_CHALLENGE;
     // Past the opening card, the learner knows the scene's picture, so the run continues in a picture too.
-    if (isInScene && staged.shows) page.setState({ prefersPicture: true });
+    if ((isInScene && staged.shows) || level === "five") page.setState({ prefersPicture: true });
     const generation = ++latest;
     address = asRouted(hash);
     page.setState({ ...labState(own), left, presenter: false, selected: null, tool: "point" });
