@@ -68,7 +68,6 @@ function Order({
         style={{ fill: isSent ? tint(hue, isWaste ? 0.45 : 0.16) : "none", stroke: color(hue) }}
       />
       <Text y={4} text={`$${price}`} hue={isSent ? undefined : "gray"} isStruck={!isSent} />
-      {isWaste && <Text y={23} text="wasted" hue="warning" size={13} />}
     </At>
   );
 }
@@ -194,7 +193,10 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
           </g>
         ))}
         {!hasFilters && (
-          <Emblem name="wastebasket" x={left + 3 * pitch + 8} y={yOf(20)} size={50} />
+          <At x={left + 3 * pitch + 12} y={yOf(20)}>
+            <Emblem name="wastebasket" size={50} />
+            <Text y={-34} text="wasted" hue="warning" size={13} />
+          </At>
         )}
         {BROKERS.map((name, i) => (
           <At key={name} x={left + pitch * i} y={198}>

@@ -213,6 +213,11 @@ function Picture(props: PictureProps<Topic>) {
     messages.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
   const hasLabel = (id: string): boolean =>
     !isBlur && !hasLoss(id) && (isWide || (facts.focus !== "lab" && facts.focus !== "stalls"));
+  // A station shows the event that it got, so a short link doesn't have to repeat the name.
+  const hasEvent = (id: string): boolean => {
+    const last = messages.findLast(({ from, to }) => [from, to].includes(id));
+    return last?.fate === "arrived" && last.value !== undefined;
+  };
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
@@ -307,7 +312,7 @@ function Picture(props: PictureProps<Topic>) {
               from={[x, base + 2]}
               to={[x, heads]}
               messages={messagesOf(reader)}
-              hasLabel={hasLabel(reader.id)}
+              hasLabel={hasLabel(reader.id) && (isWide || !hasEvent(reader.id))}
             />
             {isTakeover && reader.expires !== null && (
               <At x={x - 64} y={(base + heads) / 2 + 2}>
@@ -340,7 +345,7 @@ function Picture(props: PictureProps<Topic>) {
       <At x={width / 2} y={(base + heads) / 2 + 2}>
         <StartFlag />
       </At>
-      <At y={(floor + height) / 2 + (isWide ? 4 : 2)}>
+      <At y={(floor + height) / 2 + (isWide ? 4 : 1)}>
         {isPlanning ? (
           <SessionBar {...props} />
         ) : isRush(facts) ? (
