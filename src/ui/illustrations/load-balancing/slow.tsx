@@ -48,7 +48,7 @@ function Picture({ facts: { counters }, width, height }: PictureProps<Store>) {
               name={name}
               x={front - i * step}
               size={0.9 * size}
-              mood={i < LONG_LINE ? "neutral" : "sad"}
+              mood={i >= LONG_LINE ? "sad" : isSwamped ? "worried" : "neutral"}
             />
           ))
           .toReversed()}

@@ -30,7 +30,7 @@ import {
 } from "../kit/index.ts";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Walker } from "./parts/Customer.tsx";
-import { Awning, Floor, Rope } from "./parts/Shopfront.tsx";
+import { Awning, Rope } from "./parts/Shopfront.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -178,7 +178,7 @@ function Message({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf, isLab, isForChild, isChallenge, dialFor } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, isChallenge, dialFor, actionOn } = useEnvironment();
   const { counters, picked, compared, algorithm, charges, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
@@ -278,10 +278,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const lengthOf = ({ id, length, open }: Counter) =>
     deciding || isDown(id) ? open.length : length;
   const hasTurns = algorithm === "round-robin" && isTall && !load && !facts.hasChecks && !deciding;
+  // On a phone, ropes would crowd the lines, so they appear only as links for an exercise to cut.
+  const hasRopes =
+    isTall && (isWide || (!isLab && actionOn({ type: "link", from: "lb", to: "s1" })));
   const free = counters.find(({ length }) => length === 0);
   return (
     <>
-      <Floor width={width} height={height} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       <Clickable
         subject={{ type: "node", id: "c1" }}
         x={post - door.half - 6}
@@ -332,7 +335,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               strokeWidth: isSampled(i) ? 4 : 1,
             }}
           />
-          {isTall && !isSampled(i) && (
+          {hasRopes && !isSampled(i) && (
             <At x={checkoutsX + 24} y={yOf(i) - 0.22 * size}>
               <Rope span={rope} size={size} reach={front - 24 - 46 * lengthOf(counter)} />
             </At>

@@ -81,8 +81,8 @@ function Sticky(props: Props) {
         <Machine
           id="Database"
           kind="database"
-          {...place(0.88, 0.5)}
-          width={1.25 * size}
+          {...place(0.86, 0.5)}
+          width={1.45 * size}
           height={size + 20}
           hue={isShared ? "good" : "gray"}
         />

@@ -78,7 +78,7 @@ function Picture({ facts: { work, load: asked }, width, height }: PictureProps<L
       {[0, ...MARKED, 1].map((share) => (
         <Text
           key={share}
-          x={xOf(share) + (share === 1 ? 5 : 0)}
+          x={xOf(share) + (share > 0.5 && !isWide ? 70 * (share - 0.9) : 0)}
           y={floor + 30}
           text={`${100 * share}%`}
           size={isWide ? 16 : 13}

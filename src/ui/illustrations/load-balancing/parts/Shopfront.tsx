@@ -1,23 +1,5 @@
-/** The store's scenery: a tiled floor, and an awning for the door. */
-import { color, EDGE, SCENERY, SURFACE, tint } from "../../kit/index.ts";
-
-/** Draws a checkered floor that fills the picture. The border is plain, so that the corners can be round. */
-export function Floor({ width, height }: { readonly width: number; readonly height: number }) {
-  const [columns, rows] = [Math.round(width / 36), Math.round(height / 36)];
-  const [across, down] = [(width - 8) / columns, (height - 8) / rows];
-  const tiles = Array.from({ length: columns * rows }, (_, i) => {
-    const [column, row] = [i % columns, Math.floor(i / columns)];
-    return (column + row) % 2
-      ? `M${4 + column * across} ${4 + row * down} h${across} v${down} h${-across} Z`
-      : "";
-  });
-  return (
-    <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <path d={tiles.join("")} opacity={0.35} style={{ fill: SCENERY.water }} />
-    </>
-  );
-}
+/** The store's scenery: an awning for the door, and a rope for each line. */
+import { color, EDGE, SURFACE, tint } from "../../kit/index.ts";
 
 /** Draws a striped awning that hangs down from the origin. */
 export function Awning({
