@@ -19,7 +19,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "After a break, you try just once to see if things are better.",
     expert:
-      "The state that a circuit breaker enters after its sleep window. It allows a limited number of trial calls, closes if they succeed, and reopens if they fail.",
+      "The state that a circuit breaker enters when its open time (or sleep window) ends. It allows a limited number of trial calls, closes if they succeed, and reopens if they fail.",
     related: ["circuit-breaker"],
   },
   {

@@ -23,18 +23,23 @@ import { STATES } from "./parts/States.tsx";
 /** The length of the toy's run, and the time between two of its shoppers. */
 const [LENGTH, GAP] = [24 * SECOND, 0.6 * SECOND];
 
-/** Each result has its own row, at this fraction of the picture's height. */
-const ROWS = {
-  served: { y: 0.49, label: "Got the page", mood: "happy", fill: SCENERY.grass },
-  rejected: { y: 0.66, label: "Got a quick no", mood: "neutral", fill: SCENERY.sand },
-  timedOut: { y: 0.83, label: "Waited for an error", mood: "sad", fill: SCENERY.velvet },
-} as const;
+/** Each result has its own row. */
+const ROWS = [
+  { result: "served", label: "Got the page", mood: "happy", fill: SCENERY.grass },
+  { result: "rejected", label: "Got a quick no", mood: "worried", fill: SCENERY.sand },
+  { result: "timedOut", label: "Waited for an error", mood: "sad", fill: SCENERY.velvet },
+] as const;
 
 function Picture({ facts, width, height, time }: PictureProps<Outage>) {
   const { phases, shoppers, froze, resumed, openTime, failedTrials, needless } = facts;
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [size, head, margin] = isWide ? [17, 24, 18] : [13, 13, 10];
+  const [size, head, margin] = isWide ? [17, 24, 18] : [13, 20, 10];
+  // A phone shows only the shoppers who miss out, so that their faces can be larger.
+  const [rows, stagger] = isWide ? [ROWS, 2] : [ROWS.slice(1), 3];
+  const row = (0.51 * height) / rows.length;
+  const topOf = (result: string) =>
+    0.49 * height + row * rows.findIndex((one) => one.result === result);
   const xOf = (t: number) => margin + ((width - 2 * margin) * Math.min(t, LENGTH)) / LENGTH;
   const band = (from: number, to: number) => ({
     x: xOf(from),
@@ -50,10 +55,26 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
-      {Object.entries(ROWS).map(([result, { y, label, fill }]) => (
-        <At key={result} y={y * height}>
-          <rect width={width} height={0.17 * height} style={{ fill }} />
+      {rows.map(({ result, label, mood, fill }) => (
+        <At key={result} y={topOf(result)}>
+          <rect width={width} height={row} style={{ fill }} />
           <Text x={margin} y={0.8 * size} anchor="start" text={label} size={size} />
+          {shoppers
+            .filter((one) => one.result === result)
+            .map(({ arrived }) => {
+              const place = Math.floor(arrived / GAP);
+              const isNeedless = result === "rejected" && arrived > (resumed ?? Infinity);
+              return (
+                <Head
+                  key={arrived}
+                  x={xOf(arrived)}
+                  y={0.095 * height + (isWide ? 17 : 20) * (place % stagger)}
+                  look={place}
+                  size={head}
+                  mood={isNeedless ? "sad" : mood}
+                />
+              );
+            })}
         </At>
       ))}
       <At y={0.125 * height}>
@@ -142,24 +163,10 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
           </At>
         )}
       </At>
-      {shoppers.map(({ arrived, result }) => {
-        const place = Math.floor(arrived / GAP);
-        const isNeedless = result === "rejected" && arrived > (resumed ?? Infinity);
-        return (
-          <Head
-            key={arrived}
-            x={xOf(arrived)}
-            y={(ROWS[result].y + 0.092 + 0.042 * (place % 2)) * height}
-            look={place}
-            size={head}
-            mood={isNeedless ? "sad" : ROWS[result].mood}
-          />
-        );
-      })}
       {needless > 0 && (
         <Text
           x={width - margin}
-          y={ROWS.rejected.y * height + 0.8 * size}
+          y={topOf("rejected") + 0.8 * size}
           anchor="end"
           text={`${needless} ${isForChild ? "turned away" : "rejected"} for no reason`}
           hue="bad"
@@ -169,7 +176,7 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
       {failedTrials > 0 && (
         <Text
           x={width - margin}
-          y={ROWS.timedOut.y * height + 0.8 * size}
+          y={topOf("timedOut") + 0.8 * size}
           anchor="end"
           text={`${failedTrials} failed ${isForChild ? "test" : "trial"}${failedTrials > 1 ? "s" : ""}`}
           hue="bad"

@@ -103,6 +103,7 @@ function Picture(props: PictureProps<Store>) {
     120,
     (box.client - (box === WIDE ? 14 : 2)) / (0.74 * room) - 2,
   );
+  const ground = height - pitch / 2 + 0.4 * person;
   // A paused server's attempts wait at the end of their link.
   const isPaused = nodeOf(config.server)?.status === "paused";
   const held = messages.filter(
@@ -131,18 +132,8 @@ function Picture(props: PictureProps<Store>) {
   return (
     <>
       <Scenery width={width} height={props.height} fill={SCENERY.sky} />
-      {clients.map(({ id }, i) => (
-        <Scenery
-          key={id}
-          y={pitch * (i + 0.5) + 0.4 * person}
-          width={width}
-          height={
-            (i < clients.length - 1 ? pitch / 2 : props.height - pitch * (i + 0.5)) - 0.4 * person
-          }
-          fill={SCENERY.sand}
-        />
-      ))}
-      {isCloseUp && hasDesk && <Bunting width={dock + 4} />}
+      <Scenery y={ground} width={width} height={props.height - ground} fill={SCENERY.sand} />
+      {isCloseUp && hasDesk && box === WIDE && <Bunting width={dock + 4} />}
       {isForChild && isCloseUp && ((hasDesk && !isBusy) || facts.loss > 0) && (
         <Emblem
           name="deciduous-tree"

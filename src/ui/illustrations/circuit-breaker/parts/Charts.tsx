@@ -125,7 +125,9 @@ export function Load({ facts, width, height, time }: Props) {
   ];
   const slow = past.flatMap(({ isSlow }, t) => (isSlow ? t : []));
   const firstSlowdown = slow.filter((t, i) => t === slow[0]! + i);
-  const ticks = [1, 2, 3, 4].map((i) => 8 * i - (since % 8)).filter((t) => t > 2 && t <= span);
+  // On a phone, a label at the end of the axis would touch the goodput bar.
+  const last = width > 500 ? span : 0.9 * span;
+  const ticks = [1, 2, 3, 4].map((i) => 8 * i - (since % 8)).filter((t) => t > 2 && t <= last);
   const capacity = (config.workers * SECOND) / config.service;
   const start = 0.6 * width;
   const unit = (width - start - 10) / Math.max(3 * capacity, rates.first + rates.retries);

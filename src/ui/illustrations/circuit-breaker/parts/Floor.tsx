@@ -148,6 +148,7 @@ export function Warehouse({
       {isAtFullSpeed &&
         !isOverloaded &&
         !isForChild &&
+        (width > 200 || !isBusy) &&
         GOODS.map((name, i) => (
           <At
             key={name}

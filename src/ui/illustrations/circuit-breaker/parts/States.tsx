@@ -128,7 +128,7 @@ export function States({ facts, width, height, time }: PictureProps<Store>) {
             size={isWide ? 18 : 13}
             hue={state === breaker ? undefined : "gray"}
           />
-          {state !== breaker && state !== "closed" && !isForChild && (
+          {state !== breaker && state !== "closed" && !isForChild && isWide && (
             <Text y={0.66 * (low - top)} text={effect} size={size} hue="gray" weight={500} />
           )}
         </At>
@@ -175,6 +175,11 @@ export function States({ facts, width, height, time }: PictureProps<Store>) {
             upper - 19,
             isForChild ? "rest" : `after ${config.sleepWindow / SECOND} s`,
           )}
+        </>
+      )}
+      {/* A phone shows a trial's outcomes only once the open time is over. */}
+      {hasArrows && (isWide || breaker !== "open") && (
+        <>
           <Arrow from={[halfOpen - half, lower]} to={[open + half, lower]} gap={4} hue="bad" />
           {label((open + halfOpen) / 2, lower - 13, "trial fails")}
           <path
