@@ -24,7 +24,7 @@ function Picture({ facts: { pay, bus, both }, width, height }: PictureProps<Upti
   const isWide = width > 500;
   const [size, icon] = isWide ? [20, 66] : [13, 42];
   const card = { width: width - 32, height: 0.25 * height };
-  const [nameX, upX, barX] = [0.11 * card.width, 0.43 * card.width, 0.5 * card.width];
+  const [nameX, upX, barX] = [0.12 * card.width, 0.43 * card.width, 0.5 * card.width];
   const lengthOf = (up: number) =>
     (0.47 * card.width * hoursDown(up)) / Math.max(1, hoursDown(both));
   const bar = { y: 0.58 * card.height, height: 0.28 * card.height, rx: 3, strokeWidth: 1.6 };

@@ -23,7 +23,7 @@ import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
 import { Rates } from "./parts/Rates.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
-const COLUMNS = [11, 13, 16, 22, 28, 34, 40];
+const COLUMNS = [8, 11, 13, 16, 22, 28, 34, 40];
 
 /** Two runs start with room for this many orders, so that equal lines look equal. */
 const PAIRED_PLACES = 50;
@@ -144,7 +144,8 @@ function Results({
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
   const { length, newestFirst, lately, total } = facts;
-  const isPicking = Boolean(useEnvironment().actionOn({ type: "choice", label: "The newest" }));
+  const { actionOn, you } = useEnvironment();
+  const isPicking = Boolean(actionOn({ type: "choice", label: "The newest" }));
   const isHidden = deciding !== null;
   // The limit is the answer to the first decision, so it shows only once the line has reached it.
   const limit = isHidden && length !== facts.limit ? null : facts.limit;
@@ -157,7 +158,10 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   const area = { width: width - counter.width - 34, height: height - (isTall ? 74 : 42) };
   const places = Math.max(length, limit ?? 0, isTall ? 0 : PAIRED_PLACES);
   const rowsIn = (count: number) => Math.floor((area.height * count) / area.width / 1.12);
-  const columns = COLUMNS.find((count) => count * rowsIn(count) >= places) ?? COLUMNS.at(-1)!;
+  // The rates explain why the line grows. Once there's a fix to show, the line gets their space.
+  const needsRates = you !== null || (!newestFirst && facts.limit === null);
+  const options = COLUMNS.slice(needsRates || !isTall ? 1 : 0);
+  const columns = options.find((count) => count * rowsIn(count) >= places) ?? COLUMNS.at(-1)!;
   const cell = area.width / columns;
   const placeOf = (i: number): Point => {
     const [row, column] = [Math.floor(i / columns), i % columns];
@@ -176,7 +180,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
     ({ fate, label }) => fate === "flying" && label === "rejected",
   ).length;
   // A role-play's full line needs the floor for its choices.
-  const hasRates = isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
+  const hasRates = needsRates && isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
   const isRejecting = rejections > 0;
   const arriving =
     isTall && !isHidden && !isRejecting && length === limit
@@ -270,6 +274,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         <Counter facts={facts} {...counter} isHidden={isHidden} />
         {isTall &&
           !isHidden &&
+          (!hasRates || you !== null) &&
           Object.entries({ "Last 10 s": lately, "In total": total }).map(([title, tally], i) => (
             <At key={title} y={counter.height + (0.055 + 0.21 * i) * height}>
               <Results

@@ -49,7 +49,12 @@ function Picture({ width, height }: PictureProps<null>) {
       })}
       <Building id="shop" x={0.11 * width} y={height / 2} width={0.16 * width} {...building} />
       <Emblem name="minibus" x={left} y={height / 2 - 6} size={size} />
-      <Chip x={left} y={height / 2 - 0.85 * size} text="proxy" size={text} />
+      <Chip
+        x={left + 6}
+        y={height / 2 - (width > 500 ? 0.85 : 1.25) * size}
+        text="proxy"
+        size={text}
+      />
       <Person look={2} x={0.09 * width} y={0.86 * height} size={1.4 * size} mood="happy" />
       <Bubble
         x={0.16 * width}

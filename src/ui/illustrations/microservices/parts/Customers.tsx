@@ -8,6 +8,7 @@ import {
   Emblem,
   Explained,
   Head,
+  Mark,
   Panel,
   Person,
   SURFACE,
@@ -75,13 +76,18 @@ export function Outcome({ visit: { serial, isOrder, result }, isRoomy, isNewest 
         size={13}
         hue={hueAt(isOrder ? "pay" : "recs")}
       />
-      <Text
-        x={x}
-        y={8}
-        text={result === "unknown" && isRoomy ? "timed out" : word}
-        size={isRoomy ? 15 : 13}
-        hue={hue}
-      />
+      {/* On a phone, only bad news gets a word, so that it stands out. */}
+      {result === "served" && !isRoomy ? (
+        <Mark kind="check" y={8} size={14} />
+      ) : (
+        <Text
+          x={x}
+          y={8}
+          text={result === "unknown" && isRoomy ? "timed out" : word}
+          size={isRoomy ? 15 : 13}
+          hue={hue}
+        />
+      )}
     </>
   );
 }
