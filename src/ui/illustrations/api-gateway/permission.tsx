@@ -54,7 +54,7 @@ function Slot({ emblem, isFilled }: { readonly emblem: string; readonly isFilled
         strokeDasharray={isFilled ? undefined : "5 5"}
         style={{ fill: SURFACE, stroke: color("blue") }}
       />
-      <g opacity={isFilled ? 1 : 0.45}>
+      <g opacity={isFilled ? 1 : 0.75}>
         <Emblem name={emblem} size={isFilled ? 30 : 24} />
       </g>
     </Explained>
@@ -107,13 +107,11 @@ function Lobby({ checks, width }: { readonly checks: Checks; readonly width: num
             <Emblem name="key" x={-30} y={6} size={20} />
             {id === "eve" && <Mark kind="cross" x={-30} y={-10} size={16} />}
             {hasPrize && <Emblem name={prize} x={28} y={2} size={32} />}
-            <Chip
-              y={31}
-              text={status === 200 ? id : `${id}: ${status}`}
-              hue={hasPrize === (id === "alice") ? "good" : "bad"}
-              look="solid"
-              size={13}
-            />
+            {status === 200 ? (
+              <Text y={31} text={id} size={13} />
+            ) : (
+              <Chip y={33} text={`${id}: ${status}`} hue="bad" size={13} />
+            )}
           </At>
         );
       })}
@@ -124,6 +122,7 @@ function Lobby({ checks, width }: { readonly checks: Checks; readonly width: num
 function Picture({ width }: PictureProps<null>) {
   const [checks, setChecks] = useState<Checks>({});
   const problem = problemWith(checks);
+  const isUntouched = !checks.key && !checks.owner;
   return (
     <>
       <Lobby checks={checks} width={width} />
@@ -132,8 +131,12 @@ function Picture({ width }: PictureProps<null>) {
         <Text
           x={width / 2}
           y={FLOOR + 15}
-          text={problem ?? "Right. g1 stops eve, and tickets stops bot."}
-          hue={problem ? "bad" : "good"}
+          text={
+            isUntouched
+              ? "Pick a dashed circle to run that check there."
+              : (problem ?? "Right. g1 stops eve, and tickets stops bot.")
+          }
+          hue={isUntouched ? "blue" : problem ? "bad" : "good"}
           size={14}
         />
       </g>

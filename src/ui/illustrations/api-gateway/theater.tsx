@@ -122,6 +122,14 @@ function Picture(props: PictureProps<Theater>) {
   const shareOf = (id: string): number =>
     id === "tickets" ? 100 : id === "films" ? 100 - (facts.canary ?? 0) : (facts.canary ?? 0);
   const isDropped = (id: string) => id === "films2" && facts.canary === 0;
+  // Bot attacks only Films, so Tickets fades away, along with its carpets and links.
+  const isAside = (id: string): boolean =>
+    id === "tickets" &&
+    isBotBusy &&
+    facts.canary === null &&
+    !facts.isLab &&
+    !isChallenge &&
+    facts.visits["alice"]?.path !== "tickets";
   const remark = box === WIDE && hasDesk && callers.length === 2 && remarkOn(facts);
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
@@ -134,14 +142,17 @@ function Picture(props: PictureProps<Theater>) {
       )}
       {/* A carpet leads to each service, and its width shows a canary's split. */}
       {facts.gates.map((_, g) =>
-        booths.map(({ id }, i) => (
-          <path
-            key={`${g} ${id}`}
-            d={`M${lobby} ${rowOf(g, facts.gates.length)} L${counter} ${rowOf(i, booths.length)}`}
-            strokeWidth={(0.4 * boothHeight * shareOf(id)) / 100 / facts.gates.length}
-            style={{ stroke: SCENERY.velvet }}
-          />
-        )),
+        booths.map(
+          ({ id }, i) =>
+            !isAside(id) && (
+              <path
+                key={`${g} ${id}`}
+                d={`M${lobby} ${rowOf(g, facts.gates.length)} L${counter} ${rowOf(i, booths.length)}`}
+                strokeWidth={(0.4 * boothHeight * shareOf(id)) / 100 / facts.gates.length}
+                style={{ stroke: SCENERY.velvet }}
+              />
+            ),
+        ),
       )}
       {facts.gates.map(({ id: gate }, g) => {
         const y = rowOf(g, facts.gates.length);
@@ -158,17 +169,20 @@ function Picture(props: PictureProps<Theater>) {
                 {...shared}
               />
             ))}
-            {booths.map(({ id }, i) => (
-              <Path
-                key={id}
-                a={gate}
-                b={id}
-                from={[box.wall + box.gate / 2, y]}
-                to={[counter, rowOf(i, booths.length)]}
-                {...shared}
-                messages={inside}
-              />
-            ))}
+            {booths.map(
+              ({ id }, i) =>
+                !isAside(id) && (
+                  <Path
+                    key={id}
+                    a={gate}
+                    b={id}
+                    from={[box.wall + box.gate / 2, y]}
+                    to={[counter, rowOf(i, booths.length)]}
+                    {...shared}
+                    messages={inside}
+                  />
+                ),
+            )}
           </g>
         );
       })}
@@ -231,7 +245,12 @@ function Picture(props: PictureProps<Theater>) {
         height={height - 4}
       />
       {booths.map((booth, i) => (
-        <At key={booth.id} x={counter} y={rowOf(i, booths.length)}>
+        <At
+          key={booth.id}
+          x={counter}
+          y={rowOf(i, booths.length)}
+          opacity={isAside(booth.id) ? 0.35 : 1}
+        >
           {!facts.isLab &&
             facts.canary !== null &&
             booth.id !== "tickets" &&

@@ -13,7 +13,8 @@ export function Building({
       <Scenery width={wall} height={height} rx={12} fill={SCENERY.night} />
 
       <rect x={wall - half} width={2 * half} height={height} style={{ fill: SCENERY.velvet }} />
-      {[7 - half, half - 7].map((dx) => (
+      {/* On a phone, the lights would look like the dots of a queue. */}
+      {(width > 500 ? [7 - half, half - 7] : []).map((dx) => (
         <path
           key={dx}
           d={`M${wall + dx} 9 V${height - 6}`}

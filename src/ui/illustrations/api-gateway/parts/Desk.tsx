@@ -37,22 +37,25 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
   const yOf = (row: number): number => height * (0.15 + 0.235 * row);
   // The keys don't matter until Eve arrives.
   const hasKeys = isLab || client === "eve" || !keys;
+  // A phone shows only the list that the step is about.
+  const hasPaths = isLab || !hasKeys || width > 500;
+  const keysX = (hasPaths ? 0.2 : 0.5) * width;
   const tableX = (hasKeys ? 0.68 : 0.5) * width;
   return (
     <>
       {hasKeys && (
         <Text
-          x={0.2 * width}
+          x={keysX}
           y={yOf(0)}
           text={keys ? "Valid keys" : "No key check!"}
           size={size}
           hue={keys ? undefined : "bad"}
         />
       )}
-      {!keys && <Emblem name="unlocked" x={0.2 * width} y={yOf(2)} size={0.5 * height} />}
+      {!keys && <Emblem name="unlocked" x={keysX} y={yOf(2)} size={0.5 * height} />}
       {hasKeys &&
         Object.entries(keys ?? {}).map(([owner, key], i) => (
-          <At key={owner} x={0.2 * width} y={yOf(i + 1)}>
+          <At key={owner} x={keysX} y={yOf(i + 1)}>
             <Explained as="API key: a client’s password, sent with every request">
               <Emblem name="key" x={-4 * size} size={1.3 * size} />
             </Explained>
@@ -60,7 +63,7 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
           </At>
         ))}
       {keys && client === "eve" && visit && (
-        <At x={0.2 * width} y={yOf(3)}>
+        <At x={keysX} y={yOf(3)}>
           <Chip
             text={isRefused ? `${visit.apiKey} isn’t listed` : `Is ${visit.apiKey} listed?`}
             look="solid"
@@ -69,29 +72,30 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
           />
         </At>
       )}
-      <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />
-      {PATHS.map(({ path, emblem }, i) => {
-        const hue = isRouted && visit?.path === path ? "good" : "gray";
-        const look = hue === "good" ? "solid" : "soft";
-        return (
-          <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
-            {isForChild ? (
-              <Emblem name={emblem} x={-2.6 * size} size={1.8 * size} />
-            ) : (
-              <Chip
-                x={-1.5 * size}
-                anchor="end"
-                text={`“/${path}”`}
-                hue={hue}
-                look={look}
-                size={size}
-              />
-            )}
-            <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
-            <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
-          </At>
-        );
-      })}
+      {hasPaths && <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />}
+      {hasPaths &&
+        PATHS.map(({ path, emblem }, i) => {
+          const hue = isRouted && visit?.path === path ? "good" : "gray";
+          const look = hue === "good" ? "solid" : "soft";
+          return (
+            <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
+              {isForChild ? (
+                <Emblem name={emblem} x={-2.6 * size} size={1.8 * size} />
+              ) : (
+                <Chip
+                  x={-1.5 * size}
+                  anchor="end"
+                  text={`“/${path}”`}
+                  hue={hue}
+                  look={look}
+                  size={size}
+                />
+              )}
+              <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
+              <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
+            </At>
+          );
+        })}
     </>
   );
 }

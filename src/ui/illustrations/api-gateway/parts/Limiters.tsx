@@ -237,7 +237,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
         ))}
       <Explained as="Now: the current time">
         <path
-          d={`M${xOf(now)} ${axis} m-7 0 l7 -11 l7 11 Z`}
+          d={`M${xOf(now)} ${axis} m-5 0 l5 -6 l5 6 Z`}
           strokeWidth={2}
           style={{ stroke: EDGE, fill: EDGE }}
         />
