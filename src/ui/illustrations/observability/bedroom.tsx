@@ -206,14 +206,16 @@ function Picture({ facts, width, height }: PictureProps<Bedroom>) {
       <At x={isWide ? 22 : 6} y={floor} scale={scale}>
         <Bed isAwake={isAwake} />
       </At>
-      <Chip
-        x={(isWide ? 22 : 0) + 291 * scale}
-        y={floor - 112 * scale - (isWide ? 0 : 6)}
-        text={isAwake ? "Alert!" : isForChild ? "Alarm" : "Your pager"}
-        hue={isAwake ? "bad" : "gray"}
-        look={isAwake ? "solid" : "soft"}
-        size={size}
-      />
+      {(isAwake || !rolledBack) && (
+        <Chip
+          x={(isWide ? 22 : 0) + 291 * scale}
+          y={floor - 112 * scale - (isWide ? 0 : 6)}
+          text={isAwake ? "Alert!" : isForChild ? "Alarm" : "Your pager"}
+          hue={isAwake ? "bad" : "gray"}
+          look={isAwake ? "solid" : "soft"}
+          size={size}
+        />
+      )}
       {(isAwake || rolledBack) && !durations && (
         <At x={middle} y={chat.top}>
           <Panel

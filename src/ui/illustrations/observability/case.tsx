@@ -48,9 +48,9 @@ const WIDE = {
   size: 16,
 };
 const NARROW = {
-  metric: box(6, 5, 346, 82),
-  trace: box(6, 92, 346, 146),
-  log: box(6, 243, 346, 82),
+  metric: box(6, 2, 346, 66),
+  trace: box(6, 71, 346, 180),
+  log: box(6, 254, 346, 74),
   head: 25,
   size: 13,
 };
@@ -151,7 +151,7 @@ function Lines({
         order.tracks.some((one) => one.failed && one.service === line.service),
       )
     : own;
-  const [step, size] = isWide ? [29, 16] : [18, 13];
+  const [step, size] = isWide ? [29, 16] : [16, 13];
   if (lines.length === 0)
     return (
       <Text
@@ -203,10 +203,10 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
   const failures = orders.filter(({ outcome }) => outcome === "failed").length;
 
   const column = (metric.width - 12) / periods.length;
-  const tall = metric.height - head - (isWide ? 26 : 5);
-  const [across, mark] = isWide ? [2, 21] : [4, 15];
-  const row = (trace.height - head - 5) / services.length;
-  const start = isWide ? 138 : 118;
+  const tall = metric.height - head - (isWide ? 26 : 3);
+  const [across, mark] = isWide ? [2, 21] : [4, 14];
+  const row = (trace.height - head - 2) / services.length;
+  const start = isWide ? 138 : 126;
   const scale =
     (trace.width - start - 66) / Math.max(1, ...(order?.tracks ?? []).map(({ ms }) => ms));
   const rowY =
@@ -269,7 +269,7 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
         {!order && (
           <At x={trace.width / 2} y={2 * row}>
             <Emblem name="magnifying-glass-tilted-left" y={-0.4 * row} size={2.2 * row} />
-            <Text y={1.6 * row} text="Click a column of the metric." size={size} hue="gray" />
+            <Text y={1.6 * row} text="Pick a column of the metric." size={size} hue="gray" />
           </At>
         )}
         {order?.tracks.map(({ service: id, spans, failed }, i) => (
@@ -280,9 +280,9 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
             >
               <Target
                 x={6}
-                y={1.5 - row / 2}
+                y={0.5 - row / 2}
                 width={trace.width - 12}
-                height={row - 3}
+                height={row - 1}
                 isPicked={id === service}
               />
               <Head
@@ -340,7 +340,7 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
           ))
         )}
         {!isWide && order && service && !isSolved && (
-          <Text x={10} y={42} anchor="start" text={advice} size={13} hue="blue" />
+          <Text x={10} y={36} anchor="start" text={advice} size={13} hue="blue" />
         )}
       </Card>
       {order &&
@@ -352,8 +352,8 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
           />
         ) : (
           <Thread
-            from={[metric.x + 6 + column * (period + 0.5), metric.y + head + 8]}
-            via={[edge + 34, metric.y + head]}
+            from={[metric.x + 6 + column * (period + 0.5), metric.y + metric.height]}
+            via={[edge + 20, metric.y + metric.height - 4]}
             to={[edge, trace.y + 13]}
           />
         ))}

@@ -145,7 +145,11 @@ function Picture({ width, height }: PictureProps<null>) {
             onPress={() => toggle(name)}
           >
             <Text y={-0.6 * size} text={name} size={size} />
-            <Text y={0.7 * size} text={`× ${count.toLocaleString("en-US")}`} size={size} />
+            <Text
+              y={0.7 * size}
+              text={`× ${count < 1e6 ? count : `${count / 1e6} million`}`}
+              size={size}
+            />
             {chosen.includes(name) && (
               <Mark kind="check" x={step / 2 - size} y={-1.7 * size} size={1.3 * size} />
             )}

@@ -73,7 +73,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [limit, setLimit] = useState(3);
   const size = width > 500 ? 18 : 13;
   const ground = height - 8.6 * size;
-  const unit = (ground - 5.6 * size) / MAX_RATE;
+  const unit = (ground - 6.2 * size) / MAX_RATE;
   const step = (width - 5.5 * size) / RATES.length;
   const ignored = RATES.filter((rate) => rate <= limit);
   const burned = ignored.reduce((sum, rate) => sum + rate, 0);
@@ -109,7 +109,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       <Text
         x={width - 3 * size}
-        y={ground + 2.6 * size}
+        y={ground - MAX_RATE * unit - 1.9 * size}
         text={`Alert\nabove ${limit}×`}
         size={size}
       />

@@ -141,9 +141,11 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
     : { x: 66, y: floor - 30, width: 104, height: 32 };
   const parts = (
     <>
-      <At {...siren} scale={isWide ? 1 : 0.7}>
-        <Siren isOn={isAlerting} />
-      </At>
+      {(isWide || isLab || isAlerting) && (
+        <At {...siren} scale={isWide ? 1 : 0.7}>
+          <Siren isOn={isAlerting} />
+        </At>
+      )}
       {isWide && (
         <At x={54} y={floor + 132}>
           <Text

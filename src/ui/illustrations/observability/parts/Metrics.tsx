@@ -73,9 +73,9 @@ function Calendar({
             >
               <Emblem
                 name={isBurned ? "fire" : "coin"}
-                x={0.5 * cell}
+                x={0.5 * cell - 1.5}
                 y={Math.max(0.46 * row, row - 25)}
-                size={0.55 * row}
+                size={row > 50 ? 0.55 * row : 0.75 * Math.min(cell, row)}
               />
             </Explained>
           </At>

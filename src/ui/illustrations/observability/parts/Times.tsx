@@ -36,14 +36,16 @@ export function Times({
               rx={2}
               style={{ fill: color(OUTCOMES[outcome].hue) }}
             />
-            <Head
-              x={8.5 + (i + 0.5) * step}
-              y={yOf(0) - 0.7 * mark}
-              size={mark}
-              // Look 0 is Alice, and these are other customers.
-              look={1 + (i % 7)}
-              mood={outcome === "good" ? "happy" : "sad"}
-            />
+            {width > 450 && (
+              <Head
+                x={8.5 + (i + 0.5) * step}
+                y={yOf(0) - 0.7 * mark}
+                size={mark}
+                // Look 0 is Alice, and these are other customers.
+                look={1 + (i % 7)}
+                mood={outcome === "good" ? "happy" : "sad"}
+              />
+            )}
           </g>
         ))}
       {lines.map(([name, ms]) => (

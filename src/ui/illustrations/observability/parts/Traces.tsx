@@ -26,7 +26,7 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
   const { isForChild } = useEnvironment();
   const step = width / services.length;
   const [tall, x, size] = [height - 8, step / 2 - 2, step > 80 ? 16 : 13];
-  return services.map(({ id, emblem }, i) => {
+  const notes = services.map(({ id, emblem }, i) => {
     const track = tracks.find(({ service }) => service === id);
     const caller = services.find(({ calls }) => calls.includes(id))?.id ?? "c1";
     const isSpan = track && tag && !isForChild;
@@ -60,15 +60,6 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
             />
           </>
         )}
-        {!track && (
-          <Text
-            x={x}
-            y={0.76 * tall}
-            text={isForChild ? "no note\nyet" : "no report\nyet"}
-            size={size}
-            weight={550}
-          />
-        )}
         {track && !isSpan && (
           <Text
             x={x}
@@ -84,6 +75,19 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
       </At>
     );
   });
+  return (
+    <>
+      {notes}
+      {tracks.length === 0 && (
+        <Chip
+          x={width / 2}
+          y={0.78 * height}
+          text={isForChild ? "No one has sent a note yet" : "No service has reported yet"}
+          size={size}
+        />
+      )}
+    </>
+  );
 }
 
 interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
