@@ -97,8 +97,8 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const columns = height > 250 ? 10 : 17;
   const rows = Math.ceil(SEATS / columns);
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
-  // Two rooms together are too crowded for the diners to hold menus.
-  const hasMenus = height > 250;
+  // On a phone, or with two rooms together, there's no space for the diners to hold menus.
+  const hasMenus = height > 250 && width > 500;
   const size = (hasMenus ? 0.6 : 0.72) * Math.min(step, row);
   return (
     <>
@@ -130,13 +130,15 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
               rx={6}
               style={{ fill: tint(hue, hasMenus ? 0.3 : 0.5) }}
             />
-            <Head
-              look={3 * i + Math.floor(i / columns)}
-              mood={mood}
-              x={hasMenus ? -0.1 * step : 0}
-              y={hasMenus ? -0.1 * row : 0}
-              size={size}
-            />
+            <Explained as={!hasMenus && height > 250 && meaning}>
+              <Head
+                look={3 * i + Math.floor(i / columns)}
+                mood={mood}
+                x={hasMenus ? -0.1 * step : 0}
+                y={hasMenus ? -0.1 * row : 0}
+                size={size}
+              />
+            </Explained>
             {hasMenus && (
               <At x={0.3 * step} y={0.24 * row} scale={size / 50} rotate={8}>
                 <Explained as={meaning}>

@@ -47,7 +47,7 @@ function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Len
               y={-full * accuracy ** (i + 1)}
               width={pitch - 2}
               height={full * accuracy ** (i + 1)}
-              style={{ fill: SCENERY.stone }}
+              style={{ fill: tint("gray", 0.45) }}
             />
           )}
           <Emblem name={emblem} y={0.65 * pitch} size={0.9 * pitch} />
@@ -88,7 +88,10 @@ function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Len
           />
         </>
       )}
-      <At x={0.9 * width} y={floor - full * steps.at(-1)!.chance - 0.19 * height}>
+      <At
+        x={0.9 * width}
+        y={floor - full * steps.at(-1)!.chance - (isLikely ? 0.19 : 0.25) * height}
+      >
         <Person look={4} size={0.2 * height} mood={isLikely ? "happy" : "worried"} />
         <Bubble
           x={-0.1 * height}

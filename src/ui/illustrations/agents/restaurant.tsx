@@ -321,12 +321,14 @@ function Caption({ facts, messages, x, y }: Props & { readonly x: number; readon
   const last = messages.at(-1);
   if (!last || facts.contractors.length > 1) return null;
   const isLost = last.fate === "lost";
+  // A task's number stays on the same line as the word before it.
+  const label = last.label.replace("task ", "task\u00A0");
   return (
     <Bubble
       x={x}
       y={y}
       max={72}
-      text={isLost ? `Lost: ${last.label}` : last.label}
+      text={isLost ? `Lost: ${label}` : label}
       hue={isLost ? "bad" : undefined}
       size={13}
     />

@@ -62,7 +62,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
               </At>
               <Text x={10 + row} anchor="start" text={one.name} size={font} />
               {dishes.map(({ emblem }, i) => (
-                <At key={emblem} x={xOf(i)} opacity={isFull && !isHired ? 0.3 : 1}>
+                <At key={emblem} x={xOf(i)} opacity={isFull && !isHired ? 0.6 : 1}>
                   <Mark
                     kind={one.blindSpots.includes(emblem) ? "cross" : "check"}
                     size={0.5 * row}

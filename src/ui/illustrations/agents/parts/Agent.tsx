@@ -170,7 +170,7 @@ export function Agent({
         </At>
         <Chip
           y={size / 2 - 6}
-          text={you === id ? `${id} (you)` : id}
+          text={you !== id ? id : room > 140 ? `${id} (you)` : "You"}
           hue={AGENT_HUES[id]}
           look="solid"
           size={size > 60 ? 15 : 13}

@@ -21,7 +21,12 @@ export function Workbench({
         size={height}
       />
     ));
-  if (height < 30) return null;
+  // On a phone, the dishes are so small that they appear only where the work in progress matters.
+  if (
+    height < 30 ||
+    (width < 200 && detail !== "states" && detail !== "disks" && detail !== "none")
+  )
+    return null;
   // The open menu already shows every dish, so the bench holds the agent's tools instead.
   if (detail === "menu")
     return (
