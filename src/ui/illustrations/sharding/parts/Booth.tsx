@@ -97,7 +97,7 @@ export function Booth({
   hasFreeCorner,
   children,
 }: BoothProps) {
-  const { you } = useEnvironment();
+  const { you, isForChild } = useEnvironment();
   const hue = hueOfShard(id);
   const isRoomy = width > 120;
   const isLarge = width >= 150 && height >= 100;
@@ -142,7 +142,8 @@ export function Booth({
         size={isRoomy ? 17 : 14}
         width={28}
       />
-      {mood && !hasDesk && (width >= 150 || you !== id) && (
+      {/* A phone's awning is too narrow for a face, unless it belongs to a child's named clerk. */}
+      {mood && !hasDesk && (isRoomy || isForChild) && (width >= 150 || you !== id) && (
         <Head
           {...clerk}
           x={(isRoomy ? 22 : 10) - width / 2}
