@@ -35,6 +35,8 @@ function newsOf(game: Game): string {
   if (turn === 0) return "";
   if (turn === BLACKOUT)
     return hasForgotten(game) ? "Blackout! List lost." : "Blackout! List saved.";
+  // The previous sale would seem to be the one that the customer is complaining about.
+  if (game.mistake) return "";
   return resent === null
     ? `Order ${sold.at(-1)} paid $${PRICE}.`
     : `Order ${resent}: a free resend.`;
@@ -137,7 +139,7 @@ function Picture({ width, height }: PictureProps<null>) {
                 <Button
                   label="Use the disk"
                   width={0.48 * booth}
-                  height={0.085 * height}
+                  height={0.105 * height}
                   onPress={() => setGame({ ...game, isOnDisk: true })}
                 >
                   <Text text="Use the disk" size={Math.max(13, 0.9 * text)} hue="blue" />

@@ -1,19 +1,8 @@
 /** A bar for each call's wait, under a line for the timeout. Everyone who gave up stands above the chart. */
 import type { ResponseTimes } from "../../../protocols/client-server/pictures.ts";
-import {
-  At,
-  Chip,
-  color,
-  EDGE,
-  Explained,
-  Panel,
-  Person,
-  SCENERY,
-  Text,
-  tint,
-} from "../kit/index.ts";
+import { At, Chip, color, EDGE, Explained, Panel, Person, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Awning, Street, Ticket } from "./parts/props.tsx";
+import { Awning, SIGN, Street, Ticket } from "./parts/props.tsx";
 
 const SECOND = 1e6;
 /** The chart has room for this many calls, so that its bars stay in place as it fills. */
@@ -59,11 +48,11 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
         height={0.12 * height - 8}
         rx={9}
         strokeWidth={2}
-        style={{ fill: SCENERY.sun, stroke: EDGE }}
+        style={{ fill: SIGN, stroke: EDGE }}
       />
       <Text x={width / 2} y={0.06 * height + 4} text={summaryOf(facts)} size={1.3 * size - 1} />
       <g strokeWidth={1.15 * step} strokeLinecap="butt">
-        <path d={barsOf(true)} style={{ stroke: tint("blue", 0.3) }} />
+        <path d={barsOf(true)} style={{ stroke: tint("blue", 0.55) }} />
         <path d={barsOf(false)} style={{ stroke: color("bad") }} />
       </g>
       <path d={`M${left} ${base} H${right}`} strokeWidth={2} style={{ stroke: EDGE }} />

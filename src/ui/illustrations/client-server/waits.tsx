@@ -12,11 +12,11 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Cards, Ticket } from "./parts/props.tsx";
+import { Cards, SIGN, Ticket } from "./parts/props.tsx";
 
 /** The time that fits across the picture, in simulated µs. */
 const SPAN = 1_750_000;
-const FILLS = { network: tint("blue", 0.4), queue: SCENERY.velvet, work: SCENERY.sun };
+const FILLS = { network: tint("blue", 0.4), queue: SCENERY.velvet, work: SIGN };
 const seconds = (time: number): string => (time / 1e6).toFixed(1);
 
 function Picture({ facts, width, height, time }: PictureProps<Waits>) {

@@ -14,7 +14,7 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Awning, Note, PRICE, Ticket } from "./props.tsx";
+import { Awning, Note, PRICE, SIGN, Ticket } from "./props.tsx";
 
 interface Props {
   readonly facts: Office;
@@ -33,7 +33,8 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const isShut = isHidden || status === "crashed";
   const isTwice = !isLookup && customers.length === 1 && sold > 1;
   const bill = customers.length === 1 && load === 0 && !isForChild ? `: $${PRICE * sold}` : "";
-  const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: "Down" }[status];
+  const down = isForChild ? "Asleep" : "Down";
+  const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: down }[status];
   const hasTally = isTall && load > 0;
   const tickets = Math.min(sold, 6);
   const pitch = Math.min(0.33, 0.9 / tickets) * width;
@@ -61,7 +62,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
           height={sill - 30}
           style={{ fill: isShut ? SCENERY.metal : SCENERY.paper }}
         />
-        <rect x={left + 2} width={width - 4} height={28} rx={9} style={{ fill: SCENERY.sun }} />
+        <rect x={left + 2} width={width - 4} height={28} rx={9} style={{ fill: SIGN }} />
       </g>
       <Text y={14} text={you === "s1" ? "You" : "s1"} size={width > 130 ? 18 : 14} />
       {!isShut && isForChild && (
@@ -106,7 +107,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
           y={isShut ? (sill + 50) / 2 : sill + (isTall ? 10 : 0)}
           text={notice}
           size={isHidden ? 28 : 14}
-          hue={notice === "Down" ? "bad" : "gray"}
+          hue={notice === down ? "bad" : "gray"}
         />
       )}
       {!isHidden && hasTally && (

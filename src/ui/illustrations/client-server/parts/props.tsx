@@ -18,6 +18,9 @@ import {
 /** The price of a ticket, in dollars. */
 export const PRICE = 12;
 
+/** A yellow fill that text stays readable on. The dark theme's sun is too bright for its light text. */
+export const SIGN = `light-dark(${SCENERY.sun}, ${tint("warning", 0.3)})`;
+
 interface PropPlace {
   readonly x?: number;
   readonly y?: number;
