@@ -123,6 +123,7 @@ export const scenario = lesson({
   childNames: {
     bank: "Owl",
     ID: "Note",
+    IDs: "notes",
     "Did the payment go through?": "Did the coins move?",
     "Retries with IDs": "Notes with numbers",
     "Retries without IDs": "Notes without numbers",

@@ -14,7 +14,7 @@ interface CellProps {
 function Cell({ story: { client, attempts, charges }, width, height }: CellProps) {
   const isWide = width > 250;
   const hue = charges === 1 ? "good" : "bad";
-  const [zoom, pitch] = isWide ? [1.25, 80] : [1, 56];
+  const [zoom, pitch] = isWide ? [1.25, 80] : [1, 68];
   const top = isWide ? 0 : 24;
   const verdict = `${client}${isWide ? "\n" : " "}${VERDICTS[charges]}`;
   return (
@@ -56,12 +56,12 @@ function Picture({ facts, width, height }: PictureProps<Dilemma>) {
   const heading = width > 500 ? 36 : 24;
   const room = height - 2 * heading - 2;
   const rows = [
-    { title: "Send once: at most once", cases: facts.once, y: 0, tall: 0.42 * room },
+    { title: "Send once: at most once", cases: facts.once, y: 0, tall: 0.36 * room },
     {
       title: "Retry: at least once",
       cases: facts.retried,
-      y: heading + 0.42 * room,
-      tall: 0.58 * room,
+      y: heading + 0.36 * room,
+      tall: 0.64 * room,
     },
   ];
   return rows.map(({ title, cases, y, tall }) => (

@@ -248,6 +248,13 @@ function Pile({ facts, width }: PictureProps<Street>) {
   );
 }
 
+/** Returns the accounts that a scene is about: the payers', Carol's, and any other that has changed. */
+const accountsIn = ({ bank, customers }: Street) =>
+  bank.accounts.filter(
+    ({ owner, coins, opening }) =>
+      owner === "carol" || coins !== opening || customers.some(({ id }) => id === owner),
+  );
+
 /** Returns what the bank found when it looked up the latest request's ID, unless it has crashed since. */
 function lookupOf({ customers, bank }: Street): string | undefined {
   const arrived = customers[0]!.attempts.filter(({ request }) => request.fate === "arrived");
@@ -277,7 +284,7 @@ function Picture(props: PictureProps<Street>) {
       <Scenery y={height - ground} width={width} height={ground} rx={6} fill={SCENERY.grass} />
       <At x={width - bank - 5} y={6}>
         <Building
-          bank={isPlanning ? { ...facts.bank, changes: [] } : facts.bank}
+          bank={{ ...facts.bank, accounts: accountsIn(facts), ...(isPlanning && { changes: [] }) }}
           remark={width > 500 ? lookupOf(facts) : undefined}
           width={bank}
           height={height - ground + 1}

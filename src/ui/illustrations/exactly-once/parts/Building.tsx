@@ -41,7 +41,7 @@ const movesOf = ({ coins, opening, spent }: Account): number[] =>
 /** Draws each balance as a stack of coins. Coins that have left are outlines, and new ones are green. */
 function Stacks({ bank, width, height }: RoomProps) {
   const column = width / bank.accounts.length;
-  const isLarge = column > 60;
+  const isLarge = width > 180;
   const floor = height - (isLarge ? 48 : 36);
   const hasLabels = isLarge && floor > 150;
   const roomOf = (one: Account): number =>
