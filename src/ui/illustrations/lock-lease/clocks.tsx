@@ -66,16 +66,17 @@ function Picture(props: PictureProps<Clocks>) {
           </g>
           <Emblem name="snail" x={-radius - 14 - 0.8 * size} y={0.3 * radius} size={1.8 * size} />
           <Emblem name="rocket" x={radius + 14 + 0.8 * size} y={0.3 * radius} size={1.8 * size} />
-          {["slow", "fast"].map((word, side) => (
-            <Text
-              key={word}
-              x={(2 * side - 1) * (radius + 14 + size)}
-              y={0.3 * radius - 1.5 * size}
-              text={word}
-              size={Math.max(13, 0.8 * size)}
-              hue="gray"
-            />
-          ))}
+          {width > 500 &&
+            ["slow", "fast"].map((word, side) => (
+              <Text
+                key={word}
+                x={(2 * side - 1) * (radius + 14 + size)}
+                y={0.3 * radius - 1.5 * size}
+                text={word}
+                size={0.8 * size}
+                hue="gray"
+              />
+            ))}
           <Timer left={share} size={1.1 * radius} hue={hue} />
           {facts.ending !== null && share === 0 && (
             <Mark kind={facts.ending === "released" ? "check" : "cross"} size={0.8 * radius} />

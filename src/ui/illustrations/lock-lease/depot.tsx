@@ -20,14 +20,13 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
-import { LeaseBar } from "./parts/LeaseBar.tsx";
 import { Booth, Passenger } from "./parts/People.tsx";
-import { PlanLabels } from "./parts/PlanLabels.tsx";
 import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
 import { Road } from "./parts/Road.tsx";
 import { Server } from "./parts/Server.tsx";
 import { Bounce, Verdict } from "./parts/Verdict.tsx";
+import { WakeBar } from "./parts/WakeBar.tsx";
 
 /** A message that has come this far is visible to the node that the learner plays. */
 const ARRIVING = 0.65;
@@ -197,6 +196,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     isLarge &&
     !facts.hasTokens &&
     !isForChild &&
+    !isChallenge &&
     riders.length === 2 &&
     Boolean(riders[0]?.countdown);
   const foot = bus.y + bus.height;
@@ -362,15 +362,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </Server>
         )}
       </At>
-      {isChallenge && (
-        <Clickable
-          subject={{ type: "choice", label: "fence" }}
-          x={bus.x - 5}
-          y={bus.y - 5}
-          width={bus.width + 8}
-          height={bus.height + 8}
-        />
-      )}
       {facts.fence !== null && deciding !== "lock" && (
         <At x={fence} y={foot}>
           <Fence highest={facts.fence} height={(isLarge ? 0.9 : 0.75) * bus.height} />
@@ -452,11 +443,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       )}
       {isChallenge && (
-        <At x={12} y={height - (isLarge ? 28 : 13)}>
-          <LeaseBar width={isLarge ? 410 : 146} />
+        <At x={12} y={height - (isLarge ? 18 : 13)}>
+          <WakeBar width={isLarge ? 410 : 146} />
         </At>
       )}
-      {isLarge && <PlanLabels width={width} />}
       {write && (
         <Ruling
           write={write}

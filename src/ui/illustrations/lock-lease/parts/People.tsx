@@ -71,7 +71,7 @@ export function Stall({
 
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
 export function Booth({
-  facts: { service, hasTokens, hasServiceRestarted, isLab },
+  facts: { service, hasTokens, hasServiceRestarted, isLab, tickets },
   time,
   width,
   height,
@@ -83,6 +83,8 @@ export function Booth({
   const isTall = height > 150;
   // A learner who plays the service has to work out the next token.
   const hasNext = hasTokens && !isForChild && you !== "lock" && (isLab || holder === null);
+  // On a phone, the storage's verdict on a sale needs the room under the booth.
+  const hasRoom = isTall || tickets.length === 0;
   const [prop, size] = [isTall ? 46 : 30, isTall ? 15 : 13];
   return (
     <Server id="lock" x={-width / 2 - 4} y={-4} width={width + 8} height={height + 8}>
@@ -98,7 +100,7 @@ export function Booth({
       {nodeOf("lock")?.status === "paused" && (
         <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />
       )}
-      {hasServiceRestarted && !isDown && !isLab && you !== "lock" && (
+      {hasServiceRestarted && !isDown && !isLab && you !== "lock" && hasRoom && (
         <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="warning" size={13} />
       )}
       {hasTokens &&
@@ -167,7 +169,10 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     );
   const caption = nodeOf(id)?.view.caption ?? "";
   // A late write can still get a seat after its client has stopped waiting for the reply.
-  const doing = caption === "gave up" && seat !== null && !facts.isLab ? "done" : caption;
+  const isLate = caption === "gave up" && seat !== null && !facts.isLab;
+  // Without a fence, nothing rejects a write, so an unsaved one was never sent.
+  const isUnsent = caption === "not saved" && facts.fence === null;
+  const doing = isLate ? "done" : isUnsent ? "gave up" : caption;
   // In the lab, a ticket says nothing about the client's next turn.
   const hasTicket =
     seat !== null && (facts.isLab ? doing === "done" : !doing.startsWith("writing"));
