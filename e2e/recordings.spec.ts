@@ -15,7 +15,7 @@ test("a user's recording plays, is read-only, and reopens from its link", async 
   await lab.pause();
   await lab.goTo(5);
   await expect(page.getByRole("region", { name: "What happens" })).toContainText(
-    "n3 now reports: leader, term 3",
+    "n3’s new status: leader, term 3",
   );
   await expect(page.evaluate(() => window.netsplit.do("crash n1"))).rejects.toThrow(
     "cannot be changed",
@@ -98,7 +98,9 @@ test("the end of a lesson links to a real recording, which can be compared with 
   await page.goto("./#/lock-lease?scene=end");
   await page.getByRole("navigation", { name: "Real-world recordings" }).getByRole("link").click();
   await expect(page.getByRole("note")).toContainText("not a simulation: ZooKeeper");
-  await expect(page.getByRole("row", { name: /Both hold the lock/ })).toContainText("never");
+  await expect(page.getByRole("row", { name: /Time with two lock holders/ })).toContainText(
+    "never",
+  );
   await lab.pause();
   await lab.goTo(9);
   const holders = async (side: string) =>

@@ -4,7 +4,7 @@
  * paragraph below the table:
  *
  * ```
- * #row A new leader, after the cut
+ * #row Time to elect a new leader
  * #real 1.6 s <= time from SCRIPT partition to n3 BECOMES leader
  * #simulated 1.9 s <= time from SCRIPT stall to n3 BECOMES leader
  * #text Both wait for an election timeout.

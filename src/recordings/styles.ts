@@ -165,8 +165,7 @@ function rendererOf(
     message(message) {
       const { type, bytes, term, took } = message as Captured;
       const name = bytes === null ? type : plural(bytes, "{n} byte", "{n} bytes");
-      const traveled =
-        took === null ? "it never arrived" : formatDuration(took).replace("us", "µs");
+      const traveled = took === null ? "never arrived" : formatDuration(took).replace("us", "µs");
       return {
         ...(styles.get(familyOf(type)) ?? OTHER),
         label: term === null ? name : `${name}, term ${term}`,
@@ -181,7 +180,7 @@ function rendererOf(
       }
       const { mode, term, detail } = data as Partial<RecordedNodeState>;
       const label = `${mode}${term === null ? "" : `, term ${term}`}${detail ? ` (${detail})` : ""}`;
-      const sentence = `${node} now reports: ${label}.`;
+      const sentence = `${node}’s new status: ${label}.`;
       return { label, eli5: sentence, expert: sentence, weight: "event" };
     },
   };

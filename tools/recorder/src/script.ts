@@ -22,7 +22,7 @@ export interface Script {
     readonly product: string;
     readonly settings: Readonly<Record<string, string | number | boolean>>;
     readonly what: string;
-    /** The predicted outcome. It's written before the script's first run and never changed. */
+    /** The predicted outcome. It's written before the script's first run, and only its wording can change later. */
     readonly guess: string;
     readonly nodes: readonly string[];
     readonly machines?: readonly string[];

@@ -1,20 +1,37 @@
 /** Serializes a run as a recording file. */
 import { readRecording } from "../../../src/recordings/read.ts";
+import { numeral } from "../../../src/sim/text/plural.ts";
 import { MS, SECOND } from "./clock.ts";
 import type { Event, Message, Timeline } from "./events.ts";
 import { releaseOf, run as runProgram } from "./host.ts";
 import { POLLING } from "./lab.ts";
-import { thin } from "./messages.ts";
+import { thin, type Thinning } from "./messages.ts";
 import type { Script } from "./script.ts";
 
 /** The size limit for a recording, in bytes. */
 const MAX_BYTES = 100_000;
 
 const CAPTURE =
-  "Each server has a network namespace of its own on one Linux machine, with its data in memory. " +
-  "A cut drops IP packets in the switch, silently. Messages between servers come from a packet capture there. " +
-  `Where TCP held one back, its time is from the sender's queue, looked at every ${POLLING / MS} ms. ` +
-  "A message for which no connection stood never became a packet, and is missing.";
+  "Each server runs in its own network namespace on one Linux machine and keeps its data in memory. " +
+  "Messages between servers are captured at a virtual switch, which cuts a link by silently dropping its IP packets. " +
+  `If TCP held a message back, its send time comes from the sender’s queue, which is sampled every ${POLLING / MS} ms. ` +
+  "Messages that a server couldn’t send because it had no connection don’t appear.";
+
+/** Returns the header's `capture` text. */
+export const describeCapture = ({ observed }: Script): string => `${CAPTURE} ${observed}`;
+
+/** Returns the header's `thinned` text. */
+export function describeThinning(
+  { called, period }: Thinning,
+  kept: number,
+  total: number,
+): string {
+  return (
+    `To keep the file small, the recording includes only a sample of ${called}. ` +
+    `It keeps about one message of each type every ${period / SECOND} s in each direction of a link, ` +
+    `which leaves ${numeral(kept)} of ${numeral(total)} messages.`
+  );
+}
 
 /** Returns the text of the recording file. @throws if the lab would reject it, or if it's too large for a lesson. */
 export function formatRecording(script: Script, run: Timeline, seen: string): string {
@@ -34,12 +51,8 @@ export function formatRecording(script: Script, run: Timeline, seen: string): st
     what,
     guess,
     seen,
-    capture: `${CAPTURE} ${script.observed}`,
-    ...(thinning && {
-      thinned:
-        `Of ${thinning.called}, each direction of a link shows about one in ${thinning.period / SECOND} s. ` +
-        `That leaves ${messages.length} of ${run.messages.length} messages.`,
-    }),
+    capture: describeCapture(script),
+    ...(thinning && { thinned: describeThinning(thinning, messages.length, run.messages.length) }),
     ...participants,
     duration: run.duration,
   };

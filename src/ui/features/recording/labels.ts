@@ -26,6 +26,6 @@ export function describeTiming(recording: RecordingFacts): string {
   const fast =
     usual === 0
       ? "The source doesn’t show how long some messages took. The canvas shows each one"
-      : `A fast message took about ${formatDuration(usual!)}. The canvas shows it`;
+      : `Messages that weren’t delayed typically took about ${formatDuration(usual!)}. The canvas shows each one`;
   return `${fast} for ${formatDuration(stretch)}, so a response may leave while its request still appears to be in flight. The event log and diagrams use the recorded times.`;
 }

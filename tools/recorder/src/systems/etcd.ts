@@ -107,7 +107,7 @@ function experiment(
       initial: 0,
     },
     observed:
-      "Roles are from the members' logs, to the millisecond. A client gives up after 2 s, and pauses 0.5 s between requests.",
+      "Roles come from the servers’ logs, which have millisecond precision. Clients time out after 2 s and wait 0.5 s between requests.",
     protocol: rafthttp,
     async run(lab) {
       await start(lab, preVote);
@@ -139,15 +139,17 @@ function failover(run: Timeline, cut: number) {
     failed > 0
       ? plural(
           failed,
-          " One election before that had no winner.",
-          " {n} elections before that had no winner.",
+          " One earlier election had no winner.",
+          " Before that, {n} elections had no winner.",
         )
       : "";
   const [elected, resigned] = [seconds(next.time - cut), seconds(old[0]!.to - cut)];
   return {
     seen:
       `${next.node} was elected ${elected} after the cut.${rounds} n1 stepped down ${resigned} after the cut. ` +
-      (both > 0 ? `For ${seconds(both)} both were leaders.` : "There were never two leaders."),
+      (both > 0
+        ? `There were two leaders for ${seconds(both)}.`
+        : "There were never two leaders at the same time."),
     figures: {
       "new leader after": elected,
       "n1 steps down after": resigned,
@@ -163,16 +165,16 @@ function aftermath(run: Timeline, node: string) {
   const termOf = (name: string) => run.modes(name).findLast(({ time }) => time < heal)!.term!;
   const leader = all.findLast(({ mode, time }) => mode === "leader" && time < heal)!.node;
   const deposed = run.modes(leader).find(({ time }) => time > heal);
-  const terms = `At the heal ${node} was in term ${termOf(node)}, and the leader ${leader} in term ${termOf(leader)}.`;
+  const terms = `When the network healed, ${node} was in term ${termOf(node)} and the leader, ${leader}, was in term ${termOf(leader)}.`;
   if (!deposed)
     return {
-      seen: `${terms} ${leader} stayed leader.`,
+      seen: `${terms} ${leader} remained the leader.`,
       figures: { "no leader after the heal for": "0 s" },
     };
   const next = all.find(({ mode, time }) => mode === "leader" && time > deposed.time);
   const outage = seconds(expected("a leader after the heal", next).time - deposed.time);
   return {
-    seen: `${terms} ${seconds(deposed.time - heal)} later ${leader} stepped down, and the cluster had no leader for ${outage}.`,
+    seen: `${terms} ${leader} stepped down ${seconds(deposed.time - heal)} later, and the cluster had no leader for ${outage}.`,
     figures: { "no leader after the heal for": outage },
   };
 }
@@ -183,21 +185,21 @@ function late(run: Timeline) {
   const oldest = seconds(Math.max(0, ...kept.map(({ took }) => took!)));
   return {
     seen: kept.length
-      ? `Messages from before the heal that arrived after it: ${kept.length}, up to ${oldest} old.`
-      : "No message from before the heal arrived after it.",
+      ? `After the network healed, TCP delivered ${plural(kept.length, "{n} delayed message", "{n} delayed messages")}, up to ${oldest} late.`
+      : "None of the messages that the partition blocked were ever delivered.",
     figures: { "messages kept by TCP": kept.length },
   };
 }
 
 /** Summarizes how long the other members kept receiving n1's heartbeats after the links into n1 were cut. */
-function stillHeard(run: Timeline) {
+function lastHeartbeat(run: Timeline) {
   const [cut, heal] = [run.when("cut"), run.when("heal")];
   const last = run.messages.findLast(
     (m) => m.from === "n1" && m.type === "Heartbeat" && endOf(m) < heal,
   );
   const time = seconds(Math.max(0, endOf(expected("a heartbeat", last)) - cut));
   return {
-    seen: `n1's heartbeats reached the others for ${time} after the cut. Then TCP, which got no acknowledgements, held them back.`,
+    seen: `n1’s heartbeats kept reaching the followers for ${time} after the cut. Then TCP held them back, because it wasn’t getting any acknowledgments.`,
     figures: { "heartbeats heard for": time },
   };
 }
@@ -216,8 +218,8 @@ const followerReturns = (name: string, preVote: boolean, guess: string) =>
       summarize: (run) => aftermath(run, "n3"),
     },
     {
-      title: `A follower returns, pre-vote ${preVote ? "on" : "off"}`,
-      what: "The follower n3 is cut off for 10 s. The leader n1 keeps its majority.",
+      title: `A follower rejoins ${preVote ? "with" : "without"} pre-vote`,
+      what: "One follower, n3, is cut off for 10 s. The leader, n1, still has a majority.",
       guess,
     },
   );
@@ -233,9 +235,9 @@ export const etcd: readonly Script[] = [
     },
     {
       title: "The leader is cut off",
-      what: "The leader n1 and its client c1 are cut off from the others for 10 s.",
+      what: "The leader, n1, and its client, c1, are cut off from the rest of the cluster for 10 s.",
       guess:
-        "The others elect a leader within 1 to 2 s, and n1 steps down at about the same time. What n1 sends meanwhile is lost.",
+        "The other two servers elect a new leader in 1 to 2 s, and n1 steps down at about the same time. Anything that n1 sends during the partition is lost.",
     },
   ),
   experiment(
@@ -244,23 +246,23 @@ export const etcd: readonly Script[] = [
       preVote: false,
       fault: ["cut n2>n1", "cut n3>n1"],
       summarize: (run) =>
-        combine(stillHeard(run), failover(run, run.when("cut")), aftermath(run, "n1")),
+        combine(lastHeartbeat(run), failover(run, run.when("cut")), aftermath(run, "n1")),
     },
     {
-      title: "The leader hears nothing",
-      what: "For 10 s no packet reaches the leader n1. Its own packets still reach the others.",
+      title: "The leader can send but not receive",
+      what: "For 10 s, every packet sent to the leader, n1, is dropped. Its outgoing packets still reach the followers.",
       guess:
-        "Its heartbeats keep the others from an election until it steps down by itself. So a new leader takes 2 to 3.5 s.",
+        "n1’s heartbeats keep the followers from starting an election until it steps down on its own, so electing a new leader takes 2 to 3.5 s.",
     },
   ),
   followerReturns(
     "etcd-follower-returns",
     false,
-    "n3 comes back with a higher term and forces an election, which costs 1 to 2 s.",
+    "n3 comes back with a higher term and forces an election, which takes 1 to 2 s.",
   ),
   followerReturns(
     "etcd-follower-returns-pre-vote",
     true,
-    "n3 keeps its term, and its return disturbs nobody.",
+    "n3 stays in the same term, so it rejoins without disrupting the cluster.",
   ),
 ];

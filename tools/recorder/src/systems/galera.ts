@@ -79,12 +79,12 @@ export const galera: Script = {
   lesson: "cap",
   packages: ["mariadb-server", "galera-4", "rsync", "lsof"],
   header: {
-    title: "One of three is cut off",
+    title: "One of three servers is cut off",
     product: "MariaDB with Galera",
     settings: { "evs.suspect_timeout": "5s", wsrep_sync_wait: 0 },
-    what: "n1 and its clients are cut off for 15 s. c1 writes and reads there, and c3 only reads. c2 writes and reads at n2.",
+    what: "n1 and its two clients are cut off for 15 s. c1 reads and writes through n1, and c3 only reads. On the majority side, c2 reads and writes through n2.",
     guess:
-      "COMMITs of the majority stall for 5 to 7 s. The COMMIT at n1 ends in an error after the same time.",
+      "Commits on the majority side stall for 5 to 7 s. The commit on n1 waits just as long and then returns an error.",
     nodes: ["n1", "n2", "n3"],
     clients: { c1: "n1", c2: "n2", c3: "n1" },
     roles: { synced: "plain", "non-primary": "candidate" },
@@ -92,9 +92,9 @@ export const galera: Script = {
     initial: 0,
   },
   observed:
-    "Roles are asked for every 50 ms; the term is the number of the cluster's view. A client pauses 0.5 s between requests.",
+    "The recorder polls each server’s role every 50 ms. The term shown is the cluster’s view number. Clients wait 0.5 s between requests.",
   protocol: { ports: [GROUP_PORT, GROUP_PORT + 1] },
-  thinning: { types: /bytes$/, called: "the servers' traffic", period: SECOND / 5 },
+  thinning: { types: /bytes$/, called: "the traffic between servers", period: SECOND / 5 },
   async run(lab) {
     for (const host of lab.hosts) await startServer(lab, host);
     const [n1, n2] = [lab.host("n1"), lab.host("n2")];
@@ -144,8 +144,8 @@ export const galera: Script = {
     );
     return {
       seen:
-        `The majority stopped too: c2 waited ${stalled} for one answer. c1's write ended ${failedAfter} after the cut, with “${failed.error ?? "OK"}”. ` +
-        `n1 answered reads until ${reads} after the cut, and again from ${back} after the heal.`,
+        `Even the majority stalled: c2 waited ${stalled} for one response. c1’s write returned ${failedAfter} after the cut with the message “${failed.error ?? "OK"}.” ` +
+        `n1 kept serving reads for ${reads} after the cut, and it resumed serving them ${back} after the network healed.`,
       figures: {
         "majority stalls for": stalled,
         "c1's write ends after": failedAfter,

@@ -34,18 +34,18 @@ export const kubernetes: Script = {
   packages: ["openssl"],
   conda: { packages: ["kubernetes-server", "etcd"], version: ["kube-apiserver", "--version"] },
   header: {
-    title: "A rollout succeeds, and nothing is ready",
+    title: "A rollout succeeds, but no pods stay ready",
     product: "Kubernetes",
     settings: { replicas: REPLICAS, maxSurge: "25%", maxUnavailable: "25%", minReadySeconds: 0 },
-    what: "A Deployment with four pods gets a new version after 2 s. Each new pod starts in 2 s, is ready for 4 s, and is never ready again.",
+    what: "Two seconds in, a Deployment with four pods is updated to a new version. Each new pod takes 2 s to start, stays ready for 4 s, and then fails for good.",
     guess:
-      "Each new pod passes its readiness check once, so all of the old pods are deleted. The rollout is reported as complete, and it isn’t undone when the new pods fail.",
+      "Each new pod passes its readiness check once, so all of the old pods are deleted. The rollout is reported as complete, and it isn’t rolled back when the new pods fail.",
     nodes: ["api", "controller", ...ALL_PODS],
     machines: ["controller", ...ALL_PODS],
     roles: { ready: "follower", starting: "candidate", "not ready": "candidate" },
   },
   observed:
-    "The API server and the controller manager are real, and their traffic is encrypted. No containers run. The recorder lists the pods every 100 ms and reports their readiness, as a kubelet would.",
+    "The API server and the controller manager are real, and their traffic is encrypted. No containers actually run. Instead, the recorder lists the pods every 100 ms and reports their readiness, as a kubelet would.",
   protocol: { ports: [PORT] },
   thinning: { types: /bytes/, called: "the encrypted messages", period: SECOND / 2 },
   async run(lab) {
@@ -71,7 +71,7 @@ export const kubernetes: Script = {
     await until("the old version is ready", () => lab.roleOf("controller")?.mode === "complete");
     lab.begin();
     await lab.at(2);
-    lab.note("api", "The Deployment now asks for the new version.");
+    lab.note("api", "The Deployment is updated to the new version.");
     await request(lab, "PATCH", `${DEPLOYMENTS}/shop`, { spec: { template: templateOf("new") } });
     await lab.at(16);
   },
@@ -96,7 +96,7 @@ export const kubernetes: Script = {
     ).length;
     const last = states.at(-1)!;
     return {
-      seen: `The rollout was reported as complete after ${complete}, with ${left} old pods left. After ${outage}, no pod was ready. At the end, the Deployment still said “${last.mode},” with ${last.detail}.`,
+      seen: `Kubernetes reported that the rollout was complete after ${complete}, with ${left || "no"} old pods left. But ${outage} after the rollout began, no pods were ready. When the recording ended, the Deployment’s status was still “${last.mode},” with ${last.detail}.`,
       figures: { "complete after": complete, "nothing ready after": outage, "old pods left": left },
     };
   },

@@ -7,7 +7,7 @@ import type { Script } from "../script.ts";
 
 const ROUTERS = ["r1", "r2"];
 const WRITES = 3;
-/** The seconds between two writes. */
+/** The time between writes, in seconds. */
 const ROUND = 3;
 /** The options of every server. The parser needs uncompressed messages, and diagnostics would fill the data folder. */
 const COMMON = [
@@ -27,9 +27,9 @@ export const mongodb: Script = {
     title: "A snapshot misses an acknowledged write",
     product: "MongoDB",
     settings: { writeConcern: "majority", readConcern: "snapshot", shards: 1, routers: 2 },
-    what: "c1 writes x through r1 and gets its acknowledgment. Half a second later, c2 reads x through r2 in a snapshot transaction. A second after that, it reads again. This happens three times. Nothing fails, and all hosts share one clock.",
+    what: "c1 writes x through router r1 and gets an acknowledgment. Half a second later, c2 reads x through router r2 in a snapshot transaction, and it reads x again a second after that. The clients do this three times. Nothing fails, and all hosts share one clock.",
     guess:
-      "r2 hasn’t heard of the write, so it picks an earlier timestamp, and the first read returns the old value. The second read returns the new one.",
+      "r2 doesn’t know about the write, so it picks an earlier timestamp, and the first read returns the old value. The second read returns the new one.",
     nodes: [...ROUTERS, "shard", "config"],
     machines: ROUTERS,
     clients: { c1: "r1", c2: "r2" },
@@ -38,7 +38,7 @@ export const mongodb: Script = {
     initial: 0,
   },
   observed:
-    "The shard and the config server are replica sets with one member each. The clients share nothing, so neither passes a timestamp to the other.",
+    "The shard and the config server are replica sets with one member each. The clients don’t communicate, so they never pass timestamps to each other.",
   protocol: commands,
   async run(lab) {
     await startReplicaSet(lab, "config", "--configsvr");
@@ -86,7 +86,7 @@ export const mongodb: Script = {
       (turn) => isStale.filter((stale, i) => stale && i % 2 === turn).length,
     );
     return {
-      seen: `The first read after a write returned the old value ${first} of ${writes.length} times, although the write had been acknowledged. The second read did so ${second} of ${writes.length} times.`,
+      seen: `In ${first === writes.length ? "all" : `${first} of`} ${writes.length} rounds, the first read returned the old value, even though the write had already been acknowledged. The second read was ${second === 0 ? "never stale" : `stale in ${second} of them`}.`,
       figures: { "stale first reads": first!, "stale second reads": second! },
     };
   },

@@ -19,15 +19,15 @@ export const nats: Script = {
     title: "The route between two servers is cut",
     product: "NATS",
     settings: { jetstream: false, ping_interval: "2m" },
-    what: "shop publishes four messages a second at n1, and screen subscribes at n2. The two servers are cut apart for 10 s.",
+    what: "The shop publishes four messages per second to n1, and the screen subscribes through n2. The link between the two servers is cut for 10 s.",
     guess:
-      "Core NATS promises at most once, but the messages of so short a cut come late and are not lost.",
+      "Core NATS guarantees only at-most-once delivery, but a cut this short delays messages instead of losing them.",
     nodes: ["n1", "n2"],
     clients: { shop: "n1", screen: "n2" },
     model: "queue",
   },
   observed:
-    "Each server is asked for its routes every 50 ms. An enqueue is a publish and a flush to the own server; a dequeue is the wait for the next message.",
+    "The recorder polls each server’s routes every 50 ms. An “enqueue” publishes a message and flushes it to the shop’s server, and a “dequeue” waits for the next message.",
   protocol: routes,
   async run(lab) {
     for (const host of lab.hosts) {
@@ -95,13 +95,13 @@ export const nats: Script = {
     const noticed = run.modes("n1", "n2").some(({ mode }) => mode === "no route");
     return {
       seen:
-        `${late.length} of the ${during.length} messages published during the cut arrived, ${inOrder ? "in" : "out of"} order. ` +
+        `${late.length === during.length ? "All" : `${late.length} of the`} ${during.length} messages published during the cut arrived, ${inOrder ? "in" : "out of"} order. ` +
         (late.length > 0
-          ? `The first arrived ${first} after the heal, and was ${oldest} old. `
+          ? `The first one came ${first} after the network healed, when it was ${oldest} old. `
           : "") +
         (noticed
-          ? "A server gave the route up."
-          : "Both servers reported the route as up all the time."),
+          ? "At least one server reported the route as down."
+          : "Both servers reported the route as up the whole time."),
       figures: {
         "arrived late": `${late.length} of ${during.length}`,
         "first after the heal": first,

@@ -69,7 +69,7 @@ async function start(lab: Lab) {
       observers[0],
       "SELECT count(*) > 0 FROM pg_stat_activity WHERE wait_event = 'SyncRep'",
     );
-    return { mode: "primary", ...(waits && { detail: "waits for n2" }) };
+    return { mode: "primary", ...(waits && { detail: "waiting for n2" }) };
   });
   lab.poll("n2", async () => ({
     mode: (await queryValue<boolean>(observers[1], "SELECT pg_is_in_recovery()"))
@@ -110,7 +110,8 @@ const common = {
   lesson: "primary-backup",
   packages: [PACKAGE],
   protocol: replication,
-  observed: "Roles are asked for every 50 ms. A write is one UPDATE with its COMMIT.",
+  observed:
+    "The recorder polls each server’s role every 50 ms. Each write is a single UPDATE and its COMMIT.",
 } as const;
 
 const header = {
@@ -130,10 +131,10 @@ const commitWaits: Script = {
   header: {
     ...header,
     clients: { c1: "n1", c2: "n1" },
-    title: "COMMIT without its standby",
-    what: "The synchronous standby n2 is cut off for 10 s. Meanwhile c1 writes 2, and c2 reads at the primary every second.",
+    title: "A COMMIT waits for an unreachable standby",
+    what: "The synchronous standby, n2, is cut off for 10 s. Meanwhile, c1 writes the value 2, and c2 reads from the primary once per second.",
     guess:
-      "The COMMIT waits, whatever statement_timeout says, and readers see the old value. It returns at the heal.",
+      "The COMMIT waits, regardless of statement_timeout, and readers see the old value. It returns when the network heals.",
   },
   async run(lab) {
     const { write, read } = await start(lab);
@@ -152,8 +153,8 @@ const commitWaits: Script = {
       .filter(({ time, value }) => time > write.time && value === 1);
     return {
       seen:
-        `The COMMIT waited ${waited}, although statement_timeout was 2 s. Meanwhile c2 read the old value ${old.length} times. ` +
-        `The COMMIT returned only ${late} after the heal, when TCP sent the WAL data again.`,
+        `The COMMIT waited ${waited}, even though statement_timeout was 2 s. Meanwhile, c2 read the old value ${old.length} times. ` +
+        `The COMMIT didn’t return until ${late} after the network healed, when TCP retransmitted the write-ahead log (WAL) data.`,
       figures: { "COMMIT waits for": waited, "returns after the heal": late },
     };
   },
@@ -165,9 +166,9 @@ const commitCanceled: Script = {
   header: {
     ...header,
     clients: { c1: "n1", c2: "n1", c3: "n2" },
-    title: "The waiting COMMIT is cancelled",
-    what: "The synchronous standby n2 is cut off. c1 writes 2 and cancels its COMMIT after 5 s. Then n1 crashes, and n2 is promoted.",
-    guess: "The cancelled COMMIT counts as a success, with a warning.",
+    title: "A waiting COMMIT is canceled",
+    what: "The synchronous standby, n2, is cut off. c1 writes the value 2 and cancels its COMMIT after waiting for 5 s. Then n1 crashes, and n2 is promoted.",
+    guess: "The canceled COMMIT is reported as a success, with a warning.",
   },
   async run(lab) {
     const { write, read, cancel, promote } = await start(lab);
@@ -178,13 +179,13 @@ const commitCanceled: Script = {
     await lab.at(6);
     await read("c2");
     await lab.at(8);
-    lab.note("c1", "cancels its waiting COMMIT");
+    lab.note("c1", "Cancels the waiting COMMIT.");
     await cancel();
     await lab.at(9);
     await read("c2");
     await lab.at(11, "crash n1");
     await lab.at(12);
-    lab.note("n2", "is promoted with pg_promote()");
+    lab.note("n2", "Promoted to primary with pg_promote().");
     await promote();
     await lab.at(14, "heal");
     await lab.at(15);
@@ -198,8 +199,8 @@ const commitCanceled: Script = {
     );
     return {
       seen:
-        `The cancelled COMMIT was reported as a success after ${waited}. c2 then read ${before}. ` +
-        `After the failover c3 read ${after}${after === 2 ? "" : ": the acknowledged write is gone"}.`,
+        `The canceled COMMIT was reported as a success after ${waited}, and c2 then read ${before}. ` +
+        `After the failover, c3 read ${after}${after === 2 ? "" : ", so the acknowledged write was lost"}.`,
       figures: { "read after the cancel": before!, "read after the failover": after! },
     };
   },

@@ -7,7 +7,7 @@ const WORKERS = ["w1", "w2", "w3", "w4", "w5", "w6"];
 const LOST = "w4";
 const TIMEOUT_SECONDS = 5;
 
-/** A worker stays alive after an error. If it exited, its own neighbors would notice that at once. */
+/** A worker stays alive after an error. If it exited, its own neighbors would notice immediately. */
 const PROGRAM = `
 import datetime, sys, time, torch, torch.distributed as dist
 torch.set_num_threads(1)
@@ -35,15 +35,15 @@ export const pytorch: Script = {
     title: "One of six workers is killed",
     product: "PyTorch",
     settings: { backend: "gloo", timeout: `${TIMEOUT_SECONDS}s` },
-    what: `Six workers sum a small tensor once a second. The process on ${LOST} is killed between two steps, and its host closes its connections.`,
+    what: `Six workers use all-reduce to sum a small tensor once per second. The process on ${LOST} is killed between steps, and the operating system closes its connections.`,
     guess:
-      "Only the two neighbors in the ring notice at the next step. The other three wait for the timeout.",
+      "Only w4’s two neighbors in the ring notice at the next step. The other three workers wait until they time out.",
     nodes: WORKERS,
     machines: WORKERS,
     roles: { training: "follower", "peer gone": "candidate", "timed out": "candidate" },
   },
   observed:
-    "Each worker reports when a sum ends or raises an error. After an error it stays alive and keeps its connections.",
+    "Each worker reports when an all-reduce finishes or raises an error. After an error, the worker keeps running and leaves its connections open.",
   protocol: { ports: [] },
   thinning: { types: /bytes/, called: "the chunks and their notifications", period: 500_000 },
   async run(lab) {
@@ -56,7 +56,12 @@ export const pytorch: Script = {
           if (line === "step") lab.mode(name, { mode: "training" });
           if (line !== "peer gone" && line !== "timed out") return;
           lab.mode(name, { mode: line });
-          lab.note(name, line === "timed out" ? "The sum timed out." : "A connection was closed.");
+          lab.note(
+            name,
+            line === "timed out"
+              ? "The all-reduce timed out."
+              : "The connection to a peer was closed.",
+          );
         },
       }),
     );
@@ -79,7 +84,7 @@ export const pytorch: Script = {
       return { names, after: seconds(last.time - crash) };
     });
     return {
-      seen: `${noticed!.names} noticed at the next step, ${noticed!.after} after the crash. ${waited!.names} found out only from the timeout, after ${waited!.after}.`,
+      seen: `${noticed!.names} noticed at the next step, ${noticed!.after} after the crash. ${waited!.names} didn’t find out until they timed out, ${waited!.after} after the crash.`,
       figures: {
         noticed: noticed!.names,
         "noticed after": noticed!.after,

@@ -67,21 +67,21 @@ export const rabbitmq: Script = {
   lesson: "message-queue",
   packages: ["rabbitmq-server"],
   header: {
-    title: "A quorum queue's leader is cut off",
+    title: "A quorum queue’s leader is cut off",
     product: "RabbitMQ",
     settings: { "x-queue-type": "quorum", "publisher confirms": true, net_ticktime: "60s" },
-    what: "The queue's leader n1 and its publisher p1 are cut off for 30 s. p2 publishes at n2. At the end the worker w1 empties the queue.",
+    what: "The queue’s leader, n1, and its publisher, p1, are cut off for 30 s. A second publisher, p2, publishes to n2. At the end, a worker, w1, drains the queue.",
     guess:
-      "p2 gets confirms again after 5 to 10 s. The message of p1 is confirmed within seconds of the heal.",
+      "p2 starts getting publisher confirms again after 5 to 10 s. p1’s message is confirmed a few seconds after the network heals.",
     nodes: ["n1", "n2", "n3"],
     clients: { p1: "n1", p2: "n2", w1: "n2" },
     roles: { "pre vote": "candidate" },
     model: "unordered-queue",
   },
   observed:
-    "Roles are from the brokers' logs. A publisher waits for its confirm, and then pauses for 1 s.",
+    "Roles come from the brokers’ logs. Each publisher waits for a confirm and then pauses for 1 s before it publishes again.",
   protocol: { ports: [DISTRIBUTION_PORT] },
-  thinning: { types: /bytes$/, called: "the brokers' traffic", period: SECOND / 2 },
+  thinning: { types: /bytes$/, called: "the traffic between brokers", period: SECOND / 2 },
   async run(lab) {
     const channels: ConfirmChannel[] = [];
     // Start the brokers one at a time, so that each finds a cluster to join.
@@ -141,10 +141,12 @@ export const rabbitmq: Script = {
     const [elected, late] = [seconds(next.time - cut), seconds(endOf(stuck) - heal)];
     return {
       seen:
-        `${next.node} was elected ${elected} after the cut. For ${both} n1 took itself for the leader too. ` +
-        `p1 waited ${seconds(stuck.took!)} for one confirm, until ${late} after the heal. ` +
-        `TCP delivered what n1 had sent to ${next.node} ${resent} after the heal. ` +
-        `Of ${confirmed.length} confirmed messages, ${lost} were lost and ${twice} came twice.`,
+        `${next.node} was elected ${elected} after the cut. For another ${both}, n1 still believed that it was the leader. ` +
+        `p1 waited ${seconds(stuck.took!)} for one confirm, which came ${late} after the network healed. ` +
+        `TCP didn’t deliver n1’s buffered messages to ${next.node} until the network had been back for ${resent}. ` +
+        (lost + twice === 0
+          ? `None of the ${confirmed.length} confirmed messages were lost or duplicated.`
+          : `Of the ${confirmed.length} confirmed messages, the queue lost ${lost} and duplicated ${twice}.`),
       figures: {
         "new leader after": elected,
         "two leaders for": both,

@@ -33,12 +33,12 @@ async function start(lab: Lab): Promise<void> {
     lab.poll(host.name, async () => {
       const [role, address, , state] = (await observer.role()) as string[];
       if (role === "master") return { mode: "master" };
-      const link = state === "connected" ? "follows" : "waits for";
+      const link = state === "connected" ? "following" : "waiting for";
       return { mode: "replica", detail: `${link} ${lab.named(address!)}` };
     });
   }
   await until("both replicas follow", () =>
-    ["n2", "n3"].every((name) => lab.roleOf(name)?.detail === "follows n1"),
+    ["n2", "n3"].every((name) => lab.roleOf(name)?.detail === "following n1"),
   );
   for (const host of lab.hosts) {
     const configuration = host.write("sentinel.conf", [
@@ -75,20 +75,20 @@ export const redis: Script = {
       "min-replicas-to-write": 0,
       "replica-priority of n2": 1,
     },
-    what: "The master n1, its Sentinel and its client c1 are cut off for 15 s. c2 tries to write at n2. At the end both read the whole set.",
+    what: "The master, n1, is cut off for 15 s, along with its Sentinel and its client, c1. c1 keeps adding numbers to a set on n1, while c2 tries to do the same on n2. At the end, both clients read the whole set.",
     guess:
-      "All writes that n1 acknowledges during the cut are lost. It goes on as a master for about 10 s after the heal.",
+      "All writes that n1 acknowledges during the cut are lost. It remains a master for about 10 s after the network heals.",
     nodes: ["n1", "n2", "n3"],
     clients: CLIENTS,
     model: "set",
   },
   observed:
-    "A node is a server together with its Sentinel. Roles are asked for every 50 ms. A client pauses 0.5 s between requests.",
+    "Each node is a Redis server and its Sentinel. The recorder polls each server’s role every 50 ms. Clients wait 0.5 s between requests.",
   protocol: resp,
   thinning: {
     types: /^(PING|PONG|INFO|hello|REPLCONF ACK)|bytes$/,
     called:
-      "pings, hellos, INFO, their replies, replicas' acknowledgements and bytes that never left a sender's queue",
+      "the routine traffic: pings, hellos, INFO commands, their replies, acknowledgments from replicas, and bytes that never left the sender’s queue",
     period: 8 * SECOND,
   },
   async run(lab) {
@@ -122,9 +122,7 @@ export const redis: Script = {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const [old, next] = [run.spans("n1", "master"), run.spans("n2", "master")];
     const promoted = seconds(expected("a failover", next[0]).from - cut);
-    const deposed = seconds(
-      expected("an end of n1's time as master", run.spans("n1", "replica")[0]).from - heal,
-    );
+    const deposed = seconds(expected("n1's demotion", run.spans("n1", "replica")[0]).from - heal);
     const read = expected(
       "a last read",
       run.succeeded("c2").find(({ f }) => f === "read"),
@@ -135,8 +133,8 @@ export const redis: Script = {
     const both = seconds(overlap(old, next));
     return {
       seen:
-        `n2 became master ${promoted} after the cut. n1 stayed a master until ${deposed} after the heal, so there were two for ${both}. ` +
-        `${lost.length} acknowledged writes of c1 are gone. ${after} of them were acknowledged after the heal.`,
+        `n2 was promoted ${promoted} after the cut. n1 didn’t step down until ${deposed} after the network healed, so there were two masters for ${both}. ` +
+        `Of the writes that n1 acknowledged to c1, ${lost.length} were lost, including ${after} that it acknowledged after the network healed.`,
       figures: {
         "new master after": promoted,
         "n1 is master after the heal for": deposed,

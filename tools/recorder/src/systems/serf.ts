@@ -44,16 +44,16 @@ export const serf: Script = {
   lesson: "swim",
   packages: ["serf"],
   header: {
-    title: "A member alone",
+    title: "One member is cut off",
     product: "Serf",
     settings: { profile: "lan", compression: false },
-    what: "n5 is cut off from the four others for 70 s.",
+    what: "n5 is cut off from the other four members for 70 s.",
     guess:
-      "The others declare n5 failed after 5 to 8 s. n5 needs 25 to 40 s for them. After the heal they meet again within 30 s.",
+      "The other members declare n5 failed after 5 to 8 s, and n5 takes 25 to 40 s to declare them failed. The two sides reconnect within 30 s after the network heals.",
     nodes: NODES,
   },
   observed:
-    "Whom a member takes for failed is from its log. A term is the incarnation number in a rumour.",
+    "Each member’s list of failed members comes from its log. The term shown on a message is the incarnation number that it carries.",
   protocol: memberlist,
   async run(lab) {
     for (const host of lab.hosts) {
@@ -73,15 +73,15 @@ export const serf: Script = {
   summarize(run) {
     const [cut, heal] = [run.when("partition"), run.when("heal")];
     const noticed = OTHERS.map(
-      (name) => expected("a verdict on n5", run.spans(name, sees(4))[0]).from,
+      (name) => expected("a member declaring n5 failed", run.spans(name, sees(4))[0]).from,
     );
-    const verdicts = run.modes("n5").filter(({ time }) => time > cut && time < heal);
-    const first = seconds(expected("a verdict of n5", verdicts[0]).time - cut);
-    const alone = verdicts.find(({ mode }) => mode === sees(1));
+    const declarations = run.modes("n5").filter(({ time }) => time > cut && time < heal);
+    const first = seconds(expected("n5 declaring a member failed", declarations[0]).time - cut);
+    const alone = declarations.find(({ mode }) => mode === sees(1));
     const whole = NODES.map(
       (name) =>
         expected(
-          "a reunion",
+          "a complete membership list after healing",
           run.spans(name, sees(5)).findLast(({ from }) => from > heal),
         ).from,
     );
@@ -91,17 +91,17 @@ export const serf: Script = {
       .filter(({ detail }) => /n[1-4]/.test(detail ?? "")).length;
     return {
       seen:
-        `All four others had declared n5 failed ${all} after the cut. Nobody confirms the suspicions of n5, so it needed ${first} for its first verdict. ` +
+        `The other four members all declared n5 failed within ${all} of the cut. No one could confirm n5’s suspicions, so it took ${first} to declare even one member failed` +
         (alone
-          ? `It knew that it was alone after ${seconds(alone.time - cut)}. `
-          : "At the heal it still took others for alive. ") +
-        `All saw each other again ${again} after the heal.`,
+          ? `, and ${seconds(alone.time - cut)} to declare all four failed. `
+          : ". When the network healed, it still considered some members alive. ") +
+        `Every membership list was complete again ${again} after the network healed.`,
       figures: {
         "all others know after": all,
-        "n5's first verdict after": first,
+        "n5 declares a failure after": first,
         "n5 knows it is alone after": alone ? seconds(alone.time - cut) : "not by the heal",
-        "whole again after the heal": again,
-        "verdicts among the four": falsePositives,
+        "lists complete after the heal": again,
+        "false positives in the majority": falsePositives,
       },
     };
   },

@@ -68,7 +68,7 @@ async function acquire(lab: Lab, name: string, session: Client): Promise<void> {
     session.create("/lock", Buffer.from(name), client.CreateMode.EPHEMERAL, (error) => {
       if (!error) return done();
       if (error.name !== "NODE_EXISTS") return failed(error);
-      lab.mode(name, { mode: "waits" });
+      lab.mode(name, { mode: "waiting" });
       const again = () => attempt(done, failed);
       session.exists("/lock", again, (_, stat) => stat || again());
     });
@@ -81,19 +81,20 @@ export const zookeeper: Script = {
   lesson: "lock-lease",
   packages: ["zookeeper"],
   header: {
-    title: "The holder's server is cut off",
+    title: "The lock holder’s server is cut off",
     product: "ZooKeeper",
     settings: { ...TIMING, "session timeout": "4s" },
-    what: "alice takes a lock through the follower n3, and bob waits for it. Then n3 and alice are cut off for 14 s. Nobody is paused.",
-    guess: "The lock goes to bob when alice's session ends. By then alice has been warned.",
+    what: "Alice acquires a lock through n3, a follower, and Bob waits for it. Then Alice and n3 are cut off for 14 s. No process is paused.",
+    guess:
+      "Bob gets the lock when Alice’s session expires. By then, Alice has already been warned.",
     nodes: ["n1", "n2", "n3"],
     clients: { alice: "n3", bob: "n2" },
     roles: { [HOLDS]: "leader", looking: "candidate" },
     model: "lock",
   },
   observed:
-    "Roles are asked for every 50 ms. The clients use node-zookeeper-client. Every second alice reads the lock; " +
-    "her answer is told while bob holds it. She lets go as soon as she is disconnected.",
+    "The recorder polls each server’s role every 50 ms. The clients use node-zookeeper-client. Alice reads the lock once per second, " +
+    "but the result is shown only while Bob holds it. She gives up the lock as soon as she’s disconnected.",
   protocol: zab,
   async run(lab) {
     for (const name of ["n1", "n2"]) startServer(lab, lab.host(name));
@@ -110,7 +111,7 @@ export const zookeeper: Script = {
       if (lab.roleOf("alice")?.mode !== HOLDS) return;
       alice.getData("/lock", (error, holder) => {
         if (!error && lab.roleOf("bob")?.mode === HOLDS)
-          lab.note("alice", `asks n3 who holds the lock, and is told: ${String(holder)}`);
+          lab.note("alice", `Reads the lock from n3, which says that ${String(holder)} holds it.`);
       });
     });
     await lab.at(1.5);
@@ -126,12 +127,12 @@ export const zookeeper: Script = {
     const warned = seconds(expected("alice holding the lock", alice[0]).to - cut);
     const both = seconds(overlap(alice, bob));
     const expired = seconds(
-      expected("an end of alice's session", run.spans("alice", EXPIRED)[0]).from - heal,
+      expected("the expiration of Alice's session", run.spans("alice", EXPIRED)[0]).from - heal,
     );
     return {
       seen:
-        `bob got the lock ${taken} after the cut. n3 served alice until ${warned} after the cut, so both held the lock for ${both}. ` +
-        `alice learned that her session had expired ${expired} after the heal.`,
+        `Bob got the lock ${taken} after the cut. n3 kept serving Alice until ${warned} after the cut, so they both held the lock for ${both}. ` +
+        `Alice didn’t learn that her session had expired until ${expired} after the network healed.`,
       figures: {
         "bob has the lock after": taken,
         "alice is warned after": warned,
