@@ -19,7 +19,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Two days that look exactly the same to you.",
     expert:
-      "Two runs are indistinguishable to a process if it starts in the same state and receives the same messages in both. It must then act the same way in both, which is the basis of most impossibility proofs.",
+      "Two runs are indistinguishable to a process if it starts in the same state and receives the same messages in both. A deterministic process must then act the same way in both, which is the basis of most impossibility proofs.",
     related: ["two-generals-problem", "flp"],
   },
   {

@@ -85,6 +85,8 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
   const flying = props.messages.find(({ fate }) => fate === "flying");
   const horizon = tracks[0]! - reach;
   const isRoomy = !isNarrow && isCompared;
+  // A phone has room to label only the two nights that are being compared.
+  const hasLabels = !isNarrow || isCompared;
   const title = night.night === null ? "No plan" : `Night ${night.night}`;
   return (
     <>
@@ -167,6 +169,7 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
         </At>
       )}
       {!attacks &&
+        hasLabels &&
         tracks.map((y, side) => (
           <At key={side} x={column / 2} y={y + (side === 0 ? -0.8 : 0.8) * reach}>
             <Inbox side={side} received={received} isNarrow={isNarrow || !isCompared} />
@@ -189,20 +192,22 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
               </At>
             )}
           </Explained>
-          <Text
-            y={isNarrow ? 20 : 28}
-            text={
-              !isAttacking
-                ? "in camp"
-                : attacks[0]
-                  ? night.sameFor === 1 - side
-                    ? "must join"
-                    : "attacks"
-                  : "alone!"
-            }
-            hue={isAttacking && !attacks[0] ? "bad" : undefined}
-            size={isNarrow ? 13 : 15}
-          />
+          {hasLabels && (
+            <Text
+              y={isNarrow ? 20 : 28}
+              text={
+                !isAttacking
+                  ? "in camp"
+                  : attacks[0]
+                    ? night.sameFor === 1 - side
+                      ? "must join"
+                      : "attacks"
+                    : "alone!"
+              }
+              hue={isAttacking && !attacks[0] ? "bad" : undefined}
+              size={isNarrow ? 13 : 15}
+            />
+          )}
         </At>
       ))}
     </>
@@ -235,14 +240,14 @@ function Picture(props: PictureProps<Proof>) {
           <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
         </At>
       ))}
-      {!isNarrow && matching !== null && (
+      {matching !== null && (
         <Chip
           x={xOf(latest)}
           y={tracks[matching]! + (matching === 0 ? -0.8 : 0.8) * reach}
-          text="same"
+          text={isNarrow ? "=" : "same"}
           hue={HUES[matching]}
           look="solid"
-          size={21}
+          size={isNarrow ? 13 : 21}
         />
       )}
       {!isNarrow && forced !== null && (

@@ -36,7 +36,7 @@ function verdictOn({ trips, isClientOpen, isServerOpen }: Handshake): { text: st
   if (!isServerOpen) return { text: "Got her! Alice is connected to no one.", hue: "good" };
   return trips.some(({ isCaptured }) => isCaptured)
     ? { text: "A retry got through. Keep going!", hue: "warning" }
-    : { text: "Click a messenger to capture him.", hue: "blue" };
+    : { text: "Pick a messenger to capture.", hue: "blue" };
 }
 
 interface RoadProps {
