@@ -15,6 +15,7 @@ export function watchTaps(taps: Taps): void {
   let touched: Element | null = null;
   let pressed: PointerEvent | null = null;
   let scrolledAt = -Infinity;
+  let wasDrag = false;
   const unmark = (): void => touched?.removeAttribute("data-touched");
   const press = (event: PointerEvent): void => {
     const { pointerType, target } = (pressed = event);
@@ -35,12 +36,15 @@ export function watchTaps(taps: Taps): void {
   // Before it clicks, the browser imitates a mouse that moves to the control and presses it, and updates the hover
   // styles and the focus. On a slow phone, that takes longer than a frame, so this clicks the control directly.
   const click = (event: TouchEvent): void => {
-    // A touch that has turned into a scroll has lost its mark.
-    if (!event.cancelable || !pressed?.isPrimary || !touched?.hasAttribute("data-touched")) return;
+    if (!pressed?.isPrimary) return;
     const { target, timeStamp } = event;
     const { clientX, clientY } = event.changedTouches[0]!;
+    const followsDrag = wasDrag;
+    wasDrag = Math.hypot(clientX - pressed.clientX, clientY - pressed.clientY) >= TAP.distance;
+    // A touch that has turned into a scroll has lost its mark.
+    if (!event.cancelable || !touched?.hasAttribute("data-touched")) return;
     const isPlain =
-      Math.hypot(clientX - pressed.clientX, clientY - pressed.clientY) < TAP.distance &&
+      !wasDrag &&
       timeStamp - pressed.timeStamp < TAP.duration &&
       pressed.timeStamp - scrolledAt > SCROLL_END;
     if (!isPlain) return;
@@ -51,8 +55,10 @@ export function watchTaps(taps: Taps): void {
       taps.clicked();
       // Checking a radio button restyles its group, so that waits for the paint.
       taps.after(() => target.click());
-    } else if (touched.matches("button:enabled") && !mustMoveFocus) {
+    } else if (touched.matches("button:enabled") && (!mustMoveFocus || followsDrag)) {
       event.preventDefault();
+      // After a quick drag, Chrome would ignore the tap, as if it only stopped a fling.
+      if (mustMoveFocus) (touched as HTMLElement).focus({ preventScroll: true });
       const init = { bubbles: true, cancelable: true, detail: 1, clientX, clientY };
       touched.dispatchEvent(new MouseEvent("click", init));
     }

@@ -118,10 +118,10 @@ export class LessonPlayer {
     const moves = position.scene !== state.scene || position.part !== state.part;
     const endsExercise =
       (state.exercise ?? state.role ?? state.challenge) && !hasTurn(lesson, state.scene);
-    if (endsExercise) this.lab.notifications.toast("This level doesn’t have that exercise.");
     this.state.setState({ lesson, answer: null });
     if (state.exercise && !endsExercise) this.state.setState(position);
     else if (moves || endsExercise) void this.#moveTo(position, "end");
+    if (endsExercise) this.lab.notifications.toast("This level doesn’t have that exercise.");
   }
 
   /** Opens a lesson at a position such as `2.3`, or at the beginning if `at` is null. */
@@ -461,10 +461,16 @@ export class LessonPlayer {
     this.#runs.closeSecond();
     this.#runs.forget();
     this.lab.playbackControls.pause();
-    if (this.state.getState().exercise) void this.lab.attempts.follow(null);
+    if (this.state.getState().exercise) void this.#endAttempt();
     this.toy.close();
     this.lab.page.setState({ menu: null });
     this.state.setState({ moving: false, exercise: null, role: null, challenge: null });
+  }
+
+  /** Stops grading the exercise, and dismisses any toast about it. */
+  #endAttempt() {
+    this.lab.page.setState({ toast: null });
+    return this.lab.attempts.follow(null);
   }
 
   /** Moves to a position. That counts as an opening until the playhead is in place, but not while the beat plays. */
@@ -509,7 +515,7 @@ export class LessonPlayer {
       moving: false,
       settled: false,
     });
-    if (exercise) await this.lab.attempts.follow(null);
+    if (exercise) await this.#endAttempt();
     if (!isCurrent()) return;
     const last = lesson.scenes.findLast(({ skipped }) => !skipped);
     if (scene) await this.#beats.play(scene, position.part, how);

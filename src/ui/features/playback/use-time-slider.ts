@@ -18,19 +18,28 @@ interface TimeSlider {
   readonly timeAt: (place: number) => number;
   /** Moves the playhead. A key can ask for a time beyond the slider's ends. */
   readonly seek: (time: number) => Promise<void>;
+  /** The marks that a press snaps to, each with its place and the time that it stands for. A drag doesn't snap. */
+  readonly marks?: readonly { readonly place: number; readonly time: number }[];
 }
+
+/** How far a mark reaches from its center, in CSS pixels. */
+const MARK_RADIUS = 10;
+/** A press that moves less than this isn't a drag yet, in CSS pixels. */
+const MIN_DRAG = 3;
 
 /**
  * Returns handlers that move the playhead by dragging or by keyboard. Playback pauses during a drag and resumes on
  * release.
  */
-export function useTimeSlider({ from, timeAt, seek }: TimeSlider) {
+export function useTimeSlider({ from, timeAt, seek, marks = [] }: TimeSlider) {
   const lab = useLab();
   const pointerTime = (event: PointerEvent<HTMLElement>): number => {
     const box = event.currentTarget.getBoundingClientRect();
     return timeAt(Math.min(1, Math.max(0, (event.clientX - box.left) / box.width)));
   };
   const wasPlaying = useRef(false);
+  /** Where the pointer pressed a mark, until it moves away. */
+  const snappedAt = useRef<number | null>(null);
   useEffect(() => () => lab.page.setState({ scrubbing: false }), [lab]);
   return {
     onPointerDown(event: PointerEvent<HTMLElement>) {
@@ -39,10 +48,18 @@ export function useTimeSlider({ from, timeAt, seek }: TimeSlider) {
       wasPlaying.current = lab.playbackControls.playing;
       lab.playbackControls.pause();
       lab.page.setState({ scrubbing: true });
-      void seek(pointerTime(event));
+      const { left, width } = event.currentTarget.getBoundingClientRect();
+      const mark = marks.findLast(
+        ({ place }) => Math.abs(left + place * width - event.clientX) <= MARK_RADIUS,
+      );
+      snappedAt.current = mark ? event.clientX : null;
+      void seek(mark?.time ?? pointerTime(event));
     },
     onPointerMove(event: PointerEvent<HTMLElement>) {
-      if (event.currentTarget.hasPointerCapture(event.pointerId)) void seek(pointerTime(event));
+      if (!event.currentTarget.hasPointerCapture(event.pointerId)) return;
+      if (Math.abs(event.clientX - (snappedAt.current ?? Infinity)) < MIN_DRAG) return;
+      snappedAt.current = null;
+      void seek(pointerTime(event));
     },
     // This also fires when the browser cancels the drag.
     onLostPointerCapture: () => lab.page.setState({ scrubbing: false }),

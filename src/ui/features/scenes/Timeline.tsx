@@ -25,6 +25,9 @@ interface TimelineProps {
   readonly moves?: readonly Mark[];
 }
 
+/** A mark's time is rounded to the nearest ms, so its event has certainly happened this much later, in simulated µs. */
+const ROUNDING = 500;
+
 const percent = (place: number): string => `${100 * place}%`;
 
 /** The clock and timeline of an exercise or a round, with a playhead that the learner can drag. */
@@ -33,7 +36,8 @@ export function Timeline({ from, to, seek, events = [], moves = [] }: TimelinePr
   const isChild = useIsChildTrack();
   const times = events.map(({ at }) => at);
   const { places, placeOf, timeAt } = timeScale(from, to, times);
-  const slider = useTimeSlider({ from, timeAt, seek: async (wanted) => seek?.(wanted) });
+  const marks = times.map((at, i) => ({ place: places[i]!, time: at + ROUNDING }));
+  const slider = useTimeSlider({ from, timeAt, marks, seek: async (wanted) => seek?.(wanted) });
   return (
     <div className={styles.timeline}>
       {!isChild && (
