@@ -70,6 +70,16 @@ test("a lesson's own text asks for a tap instead of a click", async ({ page }) =
   await expect(card).not.toContainText(/click/i);
 });
 
+test("the summary can be read after a scene that compares two runs", async ({ page }) => {
+  const reader = new Reader(page);
+  await visit(page, "#/client-server?scene=end");
+  await expect(page.locator("[data-run]").first()).toBeAttached();
+  const takeaways = reader.text.getByRole("list").first();
+  await takeaways.evaluate((list) => list.scrollIntoView());
+  await expect(takeaways).toBeInViewport({ ratio: 0.99 });
+  await expect(page.getByRole("link", { name: /^Next lesson/ })).toBeInViewport({ ratio: 1 });
+});
+
 test("in landscape, the answers appear next to the canvas", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");

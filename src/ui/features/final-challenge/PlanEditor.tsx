@@ -31,7 +31,7 @@ export function PlanEditor({ player, isCompact = false }: Props) {
     <div className={styles.plan} role="group" aria-label="Your plan" data-plan>
       <p className={styles.tab}>
         <b>Your plan</b>
-        {!isCompact && questions.some(isInPicture) && (
+        {!isCompact && questions.every(isInPicture) && (
           <span data-hidden={phase !== "planning"}>Set it here or in the picture.</span>
         )}
         {scoring.type === "cost" && (

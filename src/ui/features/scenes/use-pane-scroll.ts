@@ -17,6 +17,8 @@ export function usePaneScroll(
     const scroll = (): void =>
       box.scrollTo(0, text.offsetTop - Number.parseFloat(getComputedStyle(box).paddingTop));
     scroll();
+    // On a phone, the stage can scroll along with the pane.
+    box.parentElement!.scrollTo(0, 0);
     const earlier = text.previousElementSibling;
     // Without earlier text, a resize moves nothing, and scrolling again would lose the learner's place.
     if (!earlier) return;
