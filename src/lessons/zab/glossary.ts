@@ -17,7 +17,7 @@ export const terms: readonly Term[] = [
     id: "zxid",
     term: "zxid",
     about: TOPIC,
-    eli5: "A label that says which captain called a block, and how many that captain had called so far.",
+    eli5: "A label that says which captain called out a block, and which number it was.",
     expert:
       "The ID of a transaction in Zab: its leader’s epoch and a counter within that epoch. ZooKeeper packs the two into 64 bits.",
     related: ["zab", "epoch"],

@@ -98,7 +98,8 @@ function rowsOf({ history: { snapshot, transactions }, state }: Stored): StoredR
     const delivered = compare(zxid, state.zxid) <= 0;
     rows.push({
       value: inkOf(transaction),
-      text: request ? `${formatZxid(zxid)} ${request.client}` : formatZxid(zxid),
+      // A child sees these rows too, so the zxid is only in the tooltip.
+      text: request ? `#${value} ${request.client}` : `#${value}`,
       title: `${formatZxid(zxid)} sells seat ${value} (${delivered ? "applied" : "stored"})`,
       pending: !delivered,
     });

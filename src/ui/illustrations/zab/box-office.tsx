@@ -138,7 +138,7 @@ function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, isCutEitherWay, dialFor } = useEnvironment();
   const { booths, first, phases, hasMajorities } = facts;
-  const { isLab, you, nodeOf } = useEnvironment();
+  const { isLab, isPlanning, you, nodeOf } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
     CLIENTS,
@@ -288,7 +288,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             <Booth
               booth={one}
               first={first}
-              seats={seats}
+              // A plan has only two sales, and taller shelves are easier to tap.
+              seats={isPlanning && !isWide ? 2 : seats}
               width={booth[0]}
               height={booth[1]}
               isShuttered={isShuttered(one.id)}
@@ -339,7 +340,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           one.fate === "flying" ? one.from !== capsules[0]?.from : isLab,
         );
         const heading = capsules[0] ?? own.findLast(({ fate }) => fate === "flying");
-        const delivered = hasLabel && !heading && !isLab ? own.at(-1) : undefined;
+        // Later epochs need no delivered messages, because the booths show the result.
+        const delivered =
+          hasLabel && !heading && !isLab
+            ? own.findLast(({ from }) => epochOf(from) === 1)
+            : undefined;
         // A lost proposal leaves a cross in its tube while a later one is on the way.
         const losses = messages.filter(
           (one) =>

@@ -34,7 +34,9 @@ export function Customer(props: CustomerProps) {
   const { id, size, isSecret } = props;
   const remark = useRemark(props);
   const isLarge = size > 60;
-  const bubble = { y: -size / 2 + (isLarge ? 0 : 3), size: 13, max: isLarge ? 130 : 69 };
+  // On a phone, a bubble leans away from the picture's edge.
+  const shift = isLarge ? 0 : id === "c1" ? 3 : -4;
+  const bubble = { y: -size / 2 + (isLarge ? 0 : 3), size: 13, max: isLarge ? 130 : 69, shift };
   return (
     <>
       <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>

@@ -90,7 +90,8 @@ export function FrontRow({ seats, first, width, height, isSecret, gaps }: FrontR
   const scale = height / 124;
   const pitch = width / (seats.length + (width > 300 ? 0.7 : 0));
   const isHaunted = seats.some(({ isSkipped, owners }) => isSkipped && owners.length === 0);
-  const folds = Math.round(width / 30);
+  // In a low hall, the curtain would look like a second row of seats.
+  const folds = scale < 0.8 ? 0 : Math.round(width / 30);
   return (
     <>
       <Scenery
