@@ -76,7 +76,6 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
       forwarded: "passed on",
       candidate: "trying",
       leader: "captain",
-      leads: "is captain",
       "Who would pay Maya’s rent right now?": "Who brings the ball?",
       "acting leaders": "captains",
       Algorithm: "How to pick",

@@ -12,6 +12,7 @@ import {
   FAINT,
   Link,
   Mark,
+  shade,
   SURFACE,
   Text,
   tint,
@@ -272,25 +273,26 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
         {pairs.map(({ a, b, from, to, bend }) => {
           const [x, y] = along(from, to, 0.5, bend);
           const isNamed =
-            isWide &&
             !isLab &&
             (isPlanning
               ? isOffered(a, b)
               : pairs.every((pair) => !isCutEitherWay(pair.a, pair.b)) ||
                 (shown.length === 0 && !isCutEitherWay(a, b))) &&
             actionOn({ type: "link", from: a, to: b });
+          if (!isNamed) return null;
+          const text = `${rankIn(a)}–${rankIn(b)}`;
+          // On a phone, chips would touch each other, so the names go on round buttons.
           return (
-            isNamed && (
-              <Chip
-                key={a + b}
-                x={x}
-                y={y}
-                text={`${rankIn(a)}–${rankIn(b)}`}
-                hue="blue"
-                look="solid"
-                size={18}
-              />
-            )
+            <At key={a + b} x={x} y={y}>
+              {isWide ? (
+                <Chip text={text} hue="blue" look="solid" size={18} />
+              ) : (
+                <>
+                  <circle r={15} style={{ fill: shade("blue") }} />
+                  <Text text={text} size={13} fill={SURFACE} />
+                </>
+              )}
+            </At>
           );
         })}
       </g>
