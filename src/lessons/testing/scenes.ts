@@ -93,6 +93,10 @@ export function testScenes(scenario: LessonScenario): void {
     for (const { answer } of lesson.exam) expect(answer).not.toBe("");
   });
 
+  test("every practice question says which scene teaches it", () => {
+    expect(lesson.exam.filter(({ scene }) => scene === undefined)).toEqual([]);
+  });
+
   test("always picking the shortest answer, or the longest, doesn't pass the questions", () => {
     const questions = lesson.scenes.flatMap(({ parts }) =>
       parts.filter((part) => part.type === "question"),

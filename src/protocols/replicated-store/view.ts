@@ -124,6 +124,13 @@ function describeField(name: string, value: unknown): string {
 
 // Replicas
 
+/** The tooltip of each mode's badge. */
+const MODE_LEGENDS: Readonly<Record<Mode, string>> = {
+  CP: "CP (consistent): a replica responds only after it hears from a majority",
+  AP: "AP (available): each replica responds from its own copy",
+  CA: "CA (consistent and available until something fails): one primary writes to every replica",
+};
+
 const idle: StateStyle = { role: "replica", tone: "follower", shape: "circle", legend: "replica" };
 const leading: StateStyle = {
   role: "primary",
@@ -204,6 +211,7 @@ export const replicaRenderer = createRenderer<ReplicaContext, ReplicaContext>({
     const { legend: _, ...style } = phase === "refusing" ? refusing : leads ? leading : idle;
     return {
       ...style,
+      badge: { text: mode, title: MODE_LEGENDS[mode] },
       ...phaseStyle(phase, context),
       // Only AP mode acknowledges a write early. In another mode, leftover hints don't describe the current value.
       ...contentsOf(copies, mode === "AP" ? hints : {}),

@@ -98,8 +98,7 @@ function rowsOf({ history: { snapshot, transactions }, state }: Stored): StoredR
     const delivered = compare(zxid, state.zxid) <= 0;
     rows.push({
       value: inkOf(transaction),
-      // A child sees these rows too, so the zxid is only in the tooltip.
-      text: request ? `#${value} ${request.client}` : `#${value}`,
+      text: request ? `${formatZxid(zxid)} ${request.client}` : formatZxid(zxid),
       title: `${formatZxid(zxid)} sells seat ${value} (${delivered ? "applied" : "stored"})`,
       pending: !delivered,
     });

@@ -53,7 +53,7 @@ const lines = (...args: Parameters<typeof actionsFor>) =>
 describe("a child's menu", () => {
   const labels = (...args: Parameters<typeof actionsFor>) =>
     actionsForChild(actionsFor(...args)).map((action) => action.label);
-  const withTcp = { ...manifest, stalls: true };
+  const withTcp: Manifest = { ...manifest, stalls: true };
 
   test("uses the stories' words for a node, and leaves out its timers", () => {
     const n1 = { type: "node", id: "n1" } as const;
