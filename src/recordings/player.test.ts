@@ -39,6 +39,18 @@ describe("playing a recording", () => {
     expect(run.time).toBe(15_183_549);
   });
 
+  it("distinguishes a request that timed out from one that was refused", () => {
+    const read = { kind: "operation", client: "c1", f: "read", took: 10, outcome: "fail" };
+    const run = runOf([
+      { ...read, time: 0, error: "no answer in 2 s" },
+      { ...read, time: 20, error: "leader changed" },
+    ]);
+    expect(eventsOf(run).flatMap((e) => (e.type === "return" ? [e.data.data] : []))).toEqual([
+      { reason: "no answer in 2 s", answered: false },
+      { reason: "leader changed" },
+    ]);
+  });
+
   it("links only the causes that the recording names", () => {
     const run = runOf();
     const events = eventsOf(run);

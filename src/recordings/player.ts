@@ -212,7 +212,9 @@ export class Player implements Driver {
       call,
       began: time,
       ...(answer !== undefined && { value: answer }),
-      ...(error !== "" && { data: { reason: error } }),
+      ...(error !== "" && {
+        data: { reason: error, ...(error.startsWith("no answer") && { answered: false }) },
+      }),
     });
   }
 

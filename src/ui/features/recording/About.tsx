@@ -4,7 +4,7 @@ import { usePage } from "../../components/lab-context.ts";
 import { ScrollRegion } from "../../components/ScrollRegion.tsx";
 import { OnRealSystem } from "./OnRealSystem.tsx";
 import styles from "./Recording.module.css";
-import { systemOf, describeTiming } from "./labels.ts";
+import { systemOf, describeTiming, keepUnitsTogether } from "./labels.ts";
 
 /** Describes a recording: what was recorded, what was expected and observed, and how the simulation differs. */
 export function About({ recording }: { readonly recording: RecordingFacts }) {
@@ -18,7 +18,7 @@ export function About({ recording }: { readonly recording: RecordingFacts }) {
           {systemOf(recording)}
           {date && `, recorded ${date}`}
         </p>
-        {what && <p>{what}</p>}
+        {what && <p>{keepUnitsTogether(what)}</p>}
         <Section heading="Expected" paragraphs={[guess]} />
         <Section heading="Observed" paragraphs={[seen]} />
         {differences && <Differences {...differences} product={recording.product} />}
@@ -52,7 +52,7 @@ function Section(props: { readonly heading: string; readonly paragraphs: readonl
     <>
       <h3>{props.heading}</h3>
       {paragraphs.map((paragraph) => (
-        <p key={paragraph}>{paragraph}</p>
+        <p key={paragraph}>{keepUnitsTogether(paragraph)}</p>
       ))}
     </>
   );
@@ -85,7 +85,7 @@ function Differences({ rows, paragraphs, product }: DifferencesProps) {
         </tbody>
       </table>
       {paragraphs.map((paragraph) => (
-        <p key={paragraph}>{paragraph}</p>
+        <p key={paragraph}>{keepUnitsTogether(paragraph)}</p>
       ))}
     </>
   );

@@ -24,7 +24,7 @@ export function RecordingBar({ recording }: { readonly recording: RecordingFacts
   return (
     <div role="group" aria-label="Controls" className={styles.bar}>
       <p>
-        <strong>{recording.title}</strong> Recordings are read-only.
+        <strong>{recording.title}</strong> <span>Recordings are read-only.</span>
       </p>
       {shown && hasOthers && (
         <Button small onClick={() => offerTraces(lab, shown.from)}>

@@ -12,6 +12,11 @@ export function formatDuration(span: number): string {
   return `${Number(size.toPrecision(3))}\u00a0${unit}`;
 }
 
+/** Keeps a line from breaking between a number and its unit. */
+export function keepUnitsTogether(text: string): string {
+  return text.replaceAll(/(?<=\d) (?=m?s\b)/g, "\u00a0");
+}
+
 /** Returns whether the canvas slows down some of the recording's messages to make them visible. */
 export function isStretched({ timed, usual }: RecordingFacts): boolean {
   return timed && usual !== null;

@@ -250,7 +250,7 @@ export const etcd: readonly Script[] = [
     },
     {
       title: "The leader can send but not receive",
-      what: "For 10 s, every packet sent to the leader, n1, is dropped. Its outgoing packets still reach the followers.",
+      what: "For 10 s, every packet from the followers to the leader, n1, is dropped. Packets in the other direction still get through.",
       guess:
         "n1’s heartbeats keep the followers from starting an election until it steps down on its own, so electing a new leader takes 2 to 3.5 s.",
     },

@@ -75,9 +75,9 @@ export const redis: Script = {
       "min-replicas-to-write": 0,
       "replica-priority of n2": 1,
     },
-    what: "The master, n1, is cut off for 15 s, along with its Sentinel and its client, c1. c1 keeps adding numbers to a set on n1, while c2 tries to do the same on n2. At the end, both clients read the whole set.",
+    what: "The master, n1, is cut off for 15 s, along with its Sentinel and its client, c1. That client keeps adding numbers to a set on n1, while c2 tries to do the same on n2. At the end, both clients read the whole set.",
     guess:
-      "All writes that n1 acknowledges during the cut are lost. It remains a master for about 10 s after the network heals.",
+      "All writes that n1 acknowledges during the cut are lost, and n1 remains a master for about 10 s after the network heals.",
     nodes: ["n1", "n2", "n3"],
     clients: CLIENTS,
     model: "set",
