@@ -67,7 +67,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
         `M${margin + pitch * column + 1} ${floor - row * (i + 1)} v${tall} h${wide} v${-tall} h${-wide} l${wide / 2} ${0.6 * tall} l${wide / 2} ${-0.6 * tall}`,
     ).join(" ");
   }).join(" ");
-  const tick = span > 100 ? 120 : 6;
+  const tick = span > 100 ? (isWide ? 120 : 240) : 6;
   const periods = [
     { from: crashed, to: restarted ?? now, hue: "bad" },
     { from: restarted, to: recovered, hue: "good" },
@@ -98,9 +98,13 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
       {Array.from({ length: Math.floor(span / tick) + 1 }, (_, i) => (
         <Text
           key={i}
-          x={xOf(i * tick) - (isWide || i < 6 ? 0 : 6)}
+          x={xOf(i * tick) - (isWide || i * tick < 0.95 * span ? 0 : 6)}
           y={floor + 14}
-          text={span > 100 ? `${2 * i} min` : `${i * tick}${isForChild ? "" : " s"}`}
+          text={
+            span > 100
+              ? `${(i * tick) / 60}${i > 0 ? " min" : ""}`
+              : `${i * tick}${isForChild ? "" : " s"}`
+          }
           size={isWide ? 15 : 13}
           weight={500}
         />

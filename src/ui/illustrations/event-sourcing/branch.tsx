@@ -124,7 +124,8 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
         b={view}
         from={[belt - 2, middle]}
         to={[board + 2, middle]}
-        hasLabel={hasLabel(queue, view)}
+        // On a phone, a label would hide this whole arrow.
+        hasLabel={isWide && hasLabel(queue, view)}
         messages={isUnseen ? [] : messages}
       />
 
@@ -349,11 +350,14 @@ function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: Pictu
 }
 
 /** Names the answer to the fourth question in final-challenge.md. */
-function SlowLink({ y }: { readonly y: number }) {
+function SlowLink({ isWide }: { readonly isWide: boolean }) {
   const { isPlanning, plan } = useEnvironment();
   const choice = plan?.[3];
   if (!isPlanning || !choice) return null;
-  return <Chip x={380} y={y} text={`App ${choice} publishes slowly`} hue="blue" size={15} />;
+  const place = isWide
+    ? { x: 380, y: WIDE.floor + 14, size: 15 }
+    : { x: 180, y: NARROW.floor + 24, size: 13 };
+  return <Chip {...place} text={`App ${choice} publishes slowly`} hue="blue" />;
 }
 
 function Picture(all: PictureProps<Branch>) {
@@ -366,11 +370,11 @@ function Picture(all: PictureProps<Branch>) {
         ({ to, fate, label }) => to === store && fate === "flying" && label.includes("after"),
       )
     : undefined;
-  // The token replaces its handler's messages.
+  // The token replaces its handler's messages, and older messages would crowd the choices.
   // The projection's polls would only clutter the picture, and a node can't see that a message was lost.
   const messages = all.messages.filter(
     ({ from, to, label, fate }) =>
-      !(event && [from, to].includes(event.from)) &&
+      !(event && (fate === "arrived" || [from, to].includes(event.from))) &&
       label !== "what’s new?" &&
       (deciding === null || fate !== "lost"),
   );
@@ -448,7 +452,7 @@ function Picture(all: PictureProps<Branch>) {
         <SplitWrite {...props} pipeline={pipeline} />
       )}
       {pipeline && deciding === null && <Restarts {...props} />}
-      {width > 500 && <SlowLink y={floor + 14} />}
+      <SlowLink isWide={width > 500} />
       {facts.showsSides && <Sides width={width} floor={floor} />}
       {event && (
         <Decision

@@ -168,10 +168,11 @@ export const hasRoomForLabel = (messages: readonly Traveler[], ...ends: string[]
 
 function describeCheck(check: Check, isWide: boolean, isLab: boolean, isForChild: boolean): string {
   const { expected, found, isAppended, isSkipped } = check;
-  if (isSkipped) return isWide ? `not checked\nsaved as v${found + 1}` : "no check";
+  if (isSkipped) return isWide || !isLab ? `not checked\nsaved as v${found + 1}` : "no check";
   if (isForChild) return isAppended ? (isLab ? "all clear" : "first!") : "count again!";
-  if (!isWide) return `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
   const verdict = isAppended ? "saved" : "conflict";
+  const comparison = `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
+  if (!isWide) return isLab ? comparison : `${comparison}\n${verdict}`;
   return isLab
     ? `expects v${expected}\nfinds v${found}: ${verdict}`
     : `expects v${expected}, finds v${found}\n${verdict}`;
@@ -206,6 +207,8 @@ export function Counter({
   const at = isWide ? COUNTER.wide : COUNTER.narrow;
   // A short row has room for a bubble only beside its client.
   const isSquat = isRace && isWide && height < 100;
+  // On a phone, a short row has room for a check or a message's label, but not both.
+  const isTight = !isWide && height < 90;
   const size = isSquat ? 68 : isRace ? Math.min(84, height - 48) : isWide ? 120 : 68;
   const y = isRace ? height - size / 2 - 10 : 0.58 * height;
   const tall = isRace ? (isWide ? Math.min(104, height - 12) : 56) : isWide ? 140 : 80;
@@ -312,8 +315,9 @@ export function Counter({
         hasLabel={
           isLab
             ? isWide && hasRoomForLabel(messages, handler, store)
-            : !(isRace && check && isWide) ||
+            : !(isRace && check) ||
               (!isSquat &&
+                !isTight &&
                 messages.some(
                   ({ fate, from, to }) =>
                     fate !== "arrived" &&
@@ -325,7 +329,7 @@ export function Counter({
       {isRace && check && !isPlanning && (
         <Chip
           x={(at.handler + at.width / 2 + right) / 2}
-          y={middle + (isWide ? 24 : 14)}
+          y={middle + (isWide ? 24 : isLab ? 14 : isTight ? 10 : 16)}
           text={describeCheck(check, isWide, isLab, isForChild)}
           hue={check.expected === check.found ? "good" : check.isAppended ? "bad" : "warning"}
           look={check.expected === check.found ? "soft" : "solid"}
