@@ -202,9 +202,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isOpen = deciding === null && !facts.isClosed;
   const hasOperatorLabels =
     !isPlain && !callsOf("op").some(({ label }) => label.endsWith("is primary"));
-  // A client's phone already shows a reply that has arrived, and a short wire has room only for “Saved.”
-  const isWorthNaming = ({ fate, label }: Traveler) =>
-    fate !== "arrived" && (width > 500 || label === "done");
+  // A client's phone already shows a reply that has arrived. On a short or steep wire, a label would touch the phone.
+  const isWorthNaming = ({ fate, label }: Traveler, isLevel: boolean) =>
+    fate !== "arrived" && ((width > 500 && isLevel) || label === "done");
   const verdict = isOpen
     ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
     : CLOSED;
@@ -342,7 +342,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               }
               to={[left - 3, row(j) + 10 * (i - 1)]}
               messages={calls}
-              hasLabel={!isLab && (id === "op" ? hasOperatorLabels : calls.some(isWorthNaming))}
+              hasLabel={
+                !isLab &&
+                (id === "op" ? hasOperatorLabels : calls.some((one) => isWorthNaming(one, i === j)))
+              }
               hasCrown
               size={size}
             />
