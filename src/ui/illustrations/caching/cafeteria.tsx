@@ -326,7 +326,7 @@ function Picture(props: Props) {
                 {isWide && <Text y={33} text="lease" size={16} />}
               </>
             ) : (
-              <Ticket x={isWide ? 66 : 18} y={24} number={kiosk.lease} />
+              <Ticket x={isWide ? 66 : 18} y={isWide ? 24 : 36} number={kiosk.lease} />
             ))}
         </At>
       ))}
