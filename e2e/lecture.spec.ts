@@ -161,7 +161,7 @@ test("a lecture from three lessons, a comparison, a recording, and a design is o
   await builder.addLesson("quorum", [1, 7]);
   await builder.addLesson("raft-election", [1]);
   await builder.addLesson("cap", [2]);
-  await builder.add("Recording", "MariaDB with Galera: One of three is cut off");
+  await builder.add("Recording", "MariaDB with Galera: One of three servers is cut off");
   await builder.add("Design", { index: 1 });
   for (const part of [3, 4]) await builder.setEnd(part, 2);
   await expect(page.getByRole("alert")).toHaveCount(0);

@@ -266,7 +266,7 @@ export class Rows {
         if (isInitial(event)) return plain(text, `From the start: ${text}.`);
         return {
           ...(this.scenario.recorded
-            ? plain(text, `On the real system: ${text}.`)
+            ? { label: text, ...describeRecordedFault(event.data.what, this.scenario) }
             : { label: `you: ${text}`, ...describeAction(event.data.what, this.scenario) }),
           weight: "event",
           intervention: event.data.what.type,
@@ -470,6 +470,12 @@ function describeAction(what: Intervention, scenario: LessonScenario): Level {
     return { eli5: `You unfroze ${what.node}.`, expert: `You resumed ${what.node}.` };
   const { eli5, expert } = describeIntervention(what, scenario, (id) => `Message m${id}`);
   return { eli5: clipped(eli5), expert: clipped(expert) };
+}
+
+/** Describes what was done to a real system while it was being recorded. */
+function describeRecordedFault(what: Intervention, scenario: LessonScenario): Level {
+  const { eli5, expert } = describeIntervention(what, scenario, (id) => `Message m${id}`);
+  return { eli5: clipped(eli5), expert: clipped(`On the real system: ${expert}`) };
 }
 
 function isInitial(event: TraceEvent): boolean {

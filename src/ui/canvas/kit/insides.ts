@@ -118,6 +118,9 @@ export function drawCells(
 
 const ROSTER_TINTS = { plain: 0.08, good: 0.36, warning: 1, bad: 1 };
 
+/** IDs such as n1 and n2 all start alike, so their last digit stands for them. */
+const initialOf = (name: string): string => /\d$/.exec(name)?.[0] ?? name.charAt(0);
+
 /** Draws a strip of initials. Healthy members are pale, so that a warning or the cross of a bad one stands out. */
 function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): void {
   const { surface, ink } = pen.palette;
@@ -133,7 +136,7 @@ function drawRoster(pen: Pen, box: Box, roster: NonNullable<Row["roster"]>): voi
   for (const { name, severity, x } of cells)
     if (severity === "bad") pen.cross(x, y, 3, surface, 1.8);
     else
-      pen.text(name.charAt(0), x, y, {
+      pen.text(initialOf(name), x, y, {
         weight: 600,
         color: severity === "warning" ? surface : ink,
       });

@@ -12,9 +12,10 @@ export function Metrics() {
 
 /** Lists metrics in the corner of the canvas, or in a row above the canvas if there are too many for the corner. */
 export function MetricList({ metricValues: all }: { readonly metricValues: Run["metricValues"] }) {
-  const large = usePage((page) => page.presenter);
+  // A presenter's text is too large for the corner, and a canvas that shares the stage has nodes there.
+  const needsRow = usePage((page) => page.presenter || page.compared !== null);
   if (all.length === 0) return null;
-  const many = large || all.length > MAX_IN_CORNER;
+  const many = needsRow || all.length > MAX_IN_CORNER;
   // When the metrics are shown in a row, save space by omitting those that have no value yet.
   const metricValues = many ? all.filter((metric) => metric.value !== null) : all;
   return (
