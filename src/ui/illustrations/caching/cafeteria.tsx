@@ -198,7 +198,7 @@ function Places({ width }: { readonly width: number }) {
         <Clickable subject={store} {...around(board)}>
           <Chip
             x={board.x + box.width - 3}
-            y={box.top + 12}
+            y={box.top + (box === WIDE ? 12 : box.height - 14)}
             anchor="end"
             text={store.label}
             size={13}
