@@ -503,7 +503,7 @@ test("an untimed exercise offers the moves of its start, and counts a double cli
   const lab = new Lab(page);
   const reader = new Reader(page);
   const expectWin = async (): Promise<void> => {
-    await expect(reader.caption).toHaveText("Make another move, or press Play.");
+    await expect(reader.caption).toHaveText("Press Play to see what happens.");
     await lab.goTo(60);
     await expect(reader.caption).toHaveText("Solved!");
   };

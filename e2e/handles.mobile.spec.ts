@@ -26,10 +26,10 @@ test("a tap right after a quick drag isn't ignored", async ({ page }) => {
   await touch("touchStart", thumb);
   for (const dx of [25, 50, 75, 100]) await touch("touchMove", { ...thumb, x: thumb.x + dx });
   await touch("touchEnd");
-  await expect(reader.caption).toContainText("press Play");
+  await expect(reader.caption).toContainText(/press Play/i);
   await touch("touchStart", play);
   await touch("touchEnd");
-  await expect(reader.caption).not.toContainText("press Play");
+  await expect(reader.caption).not.toContainText(/press Play/i);
 });
 
 test("a tap at the edge of a timeline's mark goes to just after its event", async ({ page }) => {

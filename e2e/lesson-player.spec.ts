@@ -288,6 +288,16 @@ test("a scene of a hundred dots has a legend", async ({ page }) => {
   await expect(page.getByRole("list", { name: "Legend" })).toContainText("peer");
 });
 
+test("a step's explanation stays readable during a slow replay", async ({ page }) => {
+  await visit(page, "#/cap?scene=1.1&play=0");
+  const reader = new Reader(page);
+  await reader.waitForBeat(beat(cap, 1, 1).caption);
+  await reader.button("Replay slowly").click();
+  const isPlayingWithText = () =>
+    window.netsplit.state().playing && !document.querySelector("aside [aria-busy=true]");
+  await page.waitForFunction(isPlayingWithText);
+});
+
 test("an optional scene can be skipped, but not in the child's story", async ({ page }) => {
   const lesson = scenesOf("sharding");
   const told = lesson.child!.scenes;
@@ -310,7 +320,7 @@ test("an optional scene can be skipped, but not in the child's story", async ({ 
   await reader.button("Skip it").click();
   await reader.waitForBeat(beat(lesson, number + 2, 1).caption);
   await reader.goTo("sharding", "start");
-  await expect(reader.text).toContainText(/About \d+ minutes \(\d+ optional\)/);
+  await expect(reader.text).toContainText(/About \d+ minutes, or \d+ for the basics/);
 });
 
 test("a practice question leads to the scene that teaches it, and Back returns", async ({

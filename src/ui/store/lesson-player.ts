@@ -514,6 +514,7 @@ export class LessonPlayer {
       isToyBusy: false,
       moving: false,
       settled: false,
+      isReplay: how === "slower",
     });
     if (exercise) await this.#endAttempt();
     if (!isCurrent()) return;

@@ -52,6 +52,8 @@ export interface LessonPlayerState extends Position {
   readonly moving: boolean;
   /** Whether the run has reached the state that the caption describes. */
   readonly settled: boolean;
+  /** Whether the learner asked to see the current step again, and so already knows how it ends. */
+  readonly isReplay?: boolean;
   /**
    * The answer to the current question. `shown` is true if the learner revealed the answer instead of choosing it, and
    * `starred` is set if it was right on the first try.

@@ -12,7 +12,7 @@ import { useLessonPlayer } from "./use-lesson-player.ts";
 /** The current step's text, in reading order: what to watch, what happened, and why. */
 export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; readonly beat: Beat }) {
   const player = useLessonPlayer();
-  const { scene, part, settled } = useStore(player.state);
+  const { scene, part, settled, isReplay } = useStore(player.state);
   const level = usePage((page) => page.level);
   const hasCaption = useCaptionInPane();
   const { number, total } = countScenes(lesson, scene);
@@ -39,7 +39,7 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
           {watch}
         </div>
       )}
-      <div className={styles.meaning} aria-busy={!settled}>
+      <div className={styles.meaning} aria-busy={!settled && !isReplay}>
         {hasCaption && <p className={styles.caption}>{player.caption}</p>}
         {/* The explanation continues the caption, so nothing comes between them. */}
         <BeatText texts={beat.texts} level={level} />

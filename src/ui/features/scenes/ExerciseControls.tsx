@@ -50,6 +50,8 @@ export function ExerciseControls() {
       return isUntimed
         ? "Running. A new move restarts the run."
         : "Running. You can act at any time.";
+    if (hasEveryMove && !child)
+      return startsItself ? "Starting in a moment." : "Press Play to see what happens.";
     if (status?.actions && !child)
       return startsItself
         ? "Starting in a moment. You can make another move."

@@ -1,14 +1,12 @@
 import { usePage } from "../../components/lab-context.ts";
-import { describeMove } from "./attempt-events.ts";
+import { describeMove, ROUNDING } from "./attempt-events.ts";
 import styles from "./Timeline.module.css";
 import { ForecastMark, GoalMark, MoveMark } from "./TimelineMarks.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
-/** A forecast's times are rounded to the nearest ms, so an event has surely happened this many µs later. */
-const ROUNDING = 1_000;
 /** Only the latest moves are listed, so that the list stays short. */
-const MAX_MOVES = 4;
+const MAX_MOVES = 10;
 
 const SPOKEN: Readonly<Record<string, string>> = {
   happened: " (happened)",

@@ -36,7 +36,7 @@ export function OpeningCard({
     <>
       <p className={styles.where}>
         About {minutes} {minutes === 1 ? "minute" : "minutes"}
-        {optionalMinutes && ` (${optionalMinutes} optional)`}
+        {optionalMinutes && `, or ${minutes - optionalMinutes} for the basics`}
       </p>
       <h2>Before you start</h2>
       {hasCaption && <p className={styles.caption}>{caption}</p>}

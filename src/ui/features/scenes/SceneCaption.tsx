@@ -84,6 +84,7 @@ export function SceneCaption({ lecture }: SceneCaptionProps) {
           <button
             type="button"
             className={styles.turn}
+            data-next={isTurnNext}
             disabled={loading}
             aria-keyshortcuts="T"
             onClick={tap(() => player.startTurn())}

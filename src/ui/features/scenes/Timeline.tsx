@@ -3,6 +3,7 @@ import type { ReactNode } from "react";
 import { useRun } from "../../components/lab-context.ts";
 import { useTimeSlider } from "../playback/use-time-slider.ts";
 import { seconds, spoken } from "../times.ts";
+import { ROUNDING } from "./attempt-events.ts";
 import { timeScale } from "./time-scale.ts";
 import styles from "./Timeline.module.css";
 import { useIsChildTrack } from "./use-lesson-player.ts";
@@ -24,9 +25,6 @@ interface TimelineProps {
   /** What the learner has done. */
   readonly moves?: readonly Mark[];
 }
-
-/** A mark's time is rounded to the nearest ms, so its event has certainly happened this much later, in simulated µs. */
-const ROUNDING = 500;
 
 const percent = (place: number): string => `${100 * place}%`;
 

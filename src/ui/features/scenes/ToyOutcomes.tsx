@@ -30,7 +30,12 @@ export function ToyOutcomes(props: ToyOutcomesProps) {
     if (scrolls && shown) card.current?.scrollIntoView({ block: "nearest" });
   }, [scrolls, shown]);
   return (
-    <section ref={card} className={styles.outcomes} aria-label="Goals">
+    <section
+      ref={card}
+      className={styles.outcomes}
+      aria-label="Goals"
+      data-unmet={count < outcomes.length}
+    >
       <p className={styles.tally}>
         Goals: {count} of {outcomes.length}
         {count === outcomes.length && <StarBurst />}

@@ -27,6 +27,9 @@ export function forecastAt(
   }));
 }
 
+/** A forecast's times are rounded to the nearest ms, so an event has surely happened this many µs later. */
+export const ROUNDING = 1_000;
+
 const MESSAGE_VERBS: Readonly<Record<string, string>> = {
   drop: "dropped",
   duplicate: "duplicated",

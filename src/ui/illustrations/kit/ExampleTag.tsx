@@ -10,7 +10,7 @@ interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | 
 /** Marks a picture, or a part of one, that shows something that the run doesn't simulate. */
 export function ExampleTag({ isStacked = false, ...place }: ExampleTagProps) {
   return (
-    <Explained as="A simple model: no servers are running behind it">
+    <Explained as="Worked example: pictures without this tag are simulated">
       <Chip {...place} text={`Not${isStacked ? "\n" : " "}simulated`} />
     </Explained>
   );
