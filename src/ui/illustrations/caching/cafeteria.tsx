@@ -33,7 +33,7 @@ import { WebServer } from "./parts/WebServer.tsx";
 type Props = PictureProps<Cafeteria>;
 
 const WIDE = { margin: 24, top: 14, width: 270, height: 178, row: 356, dish: 92, text: 17 };
-const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 266, dish: 46, text: 13 };
+const NARROW = { margin: 6, top: 6, width: 164, height: 128, row: 252, dish: 46, text: 13 };
 const SECOND = 1e6;
 /** The cook is worried after this many queries. */
 const RUSH = 9;

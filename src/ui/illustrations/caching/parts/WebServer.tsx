@@ -99,8 +99,8 @@ export function WebServer({
       {/* A phone has room only for bad news. The screen already shows the dish. */}
       {words && (isWide || isHurt || isOld || status !== "up") && (
         <Chip
-          x={isWide ? 0 : you === id ? 62 : -10}
-          y={height / 2 + (!isWide ? 17 : you === id || isForChild ? 33 : 22)}
+          x={isWide ? 0 : -10}
+          y={height / 2 + (isWide ? (you === id || isForChild ? 33 : 22) : you === id ? 30 : 17)}
           text={words}
           size={isWide ? 15 : 13}
           hue={isHurt ? "bad" : isOld || status === "paused" ? "warning" : "gray"}

@@ -58,9 +58,7 @@ export function useScene({
   const standing = height - 0.5 * person - (hasStaff ? 17 : 3);
   const alice: Point = [0.8 * person, standing];
   const bob: Point = [
-    last
-      ? gateAt(last.gate) - (isLab ? 0.43 : width > 500 ? 0.4 : 0.28) * pitch
-      : hall.left - 0.7 * person,
+    last ? gateAt(last.gate) - (isLab ? 0.43 : 0.4) * pitch : hall.left - 0.7 * person,
     standing,
   ];
   const master: Point = [isLarge ? width / 2 : 92, 24];
