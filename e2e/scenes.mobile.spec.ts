@@ -80,6 +80,17 @@ test("the summary can be read after a scene that compares two runs", async ({ pa
   await expect(page.getByRole("link", { name: /^Next lesson/ })).toBeInViewport({ ratio: 1 });
 });
 
+test("a step that has a picture and a figure can still show its whole explanation", async ({
+  page,
+}) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await visit(page, "#/caching?scene=3.1");
+  await expect(page.locator("[data-illustration]")).toHaveCount(2);
+  const explanation = new Reader(page).text.locator("[aria-busy=false]");
+  await explanation.evaluate((text) => text.scrollIntoView());
+  await expect(explanation).toBeInViewport({ ratio: 0.99 });
+});
+
 test("in landscape, the answers appear next to the canvas", async ({ page }) => {
   await page.setViewportSize({ width: 720, height: 450 });
   await page.goto("./#/quorum?scene=3.1q");
