@@ -15,7 +15,8 @@ test.each([
   ["5-you-hold-back", 4, "office", { customers: [{ last: "gave up", ended: 3_000_000 }] }],
   ["5-you-hold-back", 4, "office", { outage: { kind: "paused", from: 1_200_000, to: 3_600_000 } }],
   ["5-you-retry", 4, "office", { outage: { kind: "down", from: 500_000, to: 2_500_000 } }],
-  ["7-toy-retry", 120, "night", { limit: 8, sale: 0.5 }],
+  ["7-toy-retry", 120, "night", { limit: 8, sale: 0.5, pause: { from: 10, to: 20 } }],
+  ["3-response-lost", 5, "rush", { sold: 2, delivered: 1, wasted: 1 }],
   ["7-patient", 603, "rush", { wasted: 0 }],
   ["6-one-retry", 603, "loop", { requests: 2, load: 60 }],
 ])("%s at %d s: the picture “%s” has the right facts", (run, time, id, facts) => {
@@ -67,3 +68,15 @@ test.each([
   const { facts } = figureOf(play(scenario, script, 120), "night") as Illustration<Night>;
   expect(facts.waiting > facts.limit).toBe(isSwamped);
 });
+
+test.each([10, 40, 45, 50, 55, 60, 70, 80, 90, 100, 125, 150])(
+  "at %d percent load, both of the toy’s charts have the same scale, and the queue fits",
+  (load) => {
+    const [top, bottom] = ["on", "off"].map((retry) => {
+      const script = `seed 91; set load ${load}%; rule retry ${retry}; at 10s pause s1; at 20s resume s1`;
+      return (figureOf(play(scenario, script, 120), "night") as Illustration<Night>).facts;
+    }) as [Night, Night];
+    expect(top.most).toBe(bottom.most);
+    expect(top.waiting).toBeLessThanOrEqual(top.most);
+  },
+);

@@ -8,7 +8,6 @@ import {
   type ClientConfig,
 } from "../../protocols/client-server/machine.ts";
 import {
-  backoff,
   burst,
   door,
   lookup,
@@ -19,7 +18,6 @@ import {
   responseTimes,
   rush,
   stormLoop,
-  stubs,
   timeSpent,
 } from "../../protocols/client-server/pictures.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -88,7 +86,7 @@ export const scenario = lesson({
     "All requests": "All notes",
     Load: "How busy Bear is",
     delivered: "in time",
-    wasted: "too late",
+    wasted: "unused",
     Timeout: "How long kids wait",
     Retry: "Second notes",
     "It can keep up": "Bear can keep up",
@@ -106,7 +104,6 @@ export const scenario = lesson({
     clients,
     server,
     doubleSales,
-    stubs,
     office,
     rush,
     burst,
@@ -118,7 +115,6 @@ export const scenario = lesson({
     lateSales,
     orderNumbers,
     stormLoop,
-    backoff,
     ...examples,
   ],
   operations: [{ f: "request", label: "request", arguments: [] }],

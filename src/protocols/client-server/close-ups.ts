@@ -52,7 +52,7 @@ interface Journeys {
   readonly freed: Micros;
   /** All the tickets sold, including those from before a crash. */
   readonly sales: number;
-  /** The calls that got a ticket in time, and the tickets that arrived after their call had ended. */
+  /** The calls that got a ticket in time, and the tickets that were lost or arrived after their call had ended. */
   readonly delivered: number;
   readonly wasted: number;
   /** The highest load at which a call has begun. */
@@ -117,7 +117,11 @@ export const following = (id: string, figure: NonNullable<VisualMetric<Journeys>
         Request: (all, { id, attempt }, { time }) =>
           land(all, id, { kind: kindOf(attempt), ended: time, isLost: true }),
         Response: (all, { id }, { time }) =>
-          land(all, id, { kind: "response", ended: time, isLost: true }),
+          land({ ...all, wasted: all.wasted + 1 }, id, {
+            kind: "response",
+            ended: time,
+            isLost: true,
+          }),
       },
       deliver: {
         Request: (all, { id, attempt }, { time }) =>

@@ -121,13 +121,6 @@ export const lookup = officeMetric("lookup", { showsAll: false, isLookup: true }
 export const door = officeMetric("door", { isLookup: true });
 export const burst = officeMetric("burst", { hidesTotal: true });
 
-export const stubs = figureMetric("stubs", (): Illustration<null> => ({
-  type: "illustration",
-  name: "client-server/stubs",
-  title: "Behind the Buy button",
-  facts: null,
-}));
-
 export type Waits = readonly (Journey & { readonly client: NodeId })[];
 
 /** Splits each client's response time into network, queue, and work. */
@@ -205,11 +198,17 @@ export const lateSales = responseTimesMetric("late-sales", true);
 
 /** The number of seconds that the chart of the queue covers. */
 const NIGHT = 120;
+/** The chart leaves room for the requests that arrive during a pause, and for a night that is busier than average. */
+const [HEADROOM, MARGIN] = [30, 1.12];
 
 export interface Night {
   /** The queue in each second, as its first requests and its retries. */
   readonly seconds: readonly (readonly [first: number, retries: number])[];
   readonly length: number;
+  /** The top of the chart, which has room for the queue that builds if every call retries. */
+  readonly most: number;
+  /** The server's latest pause, in seconds. It has no end while it lasts. */
+  readonly pause: { readonly from: number; readonly to: number | null } | null;
   /** The queue length in the latest second. */
   readonly waiting: number;
   /** The queue length at which the average wait equals the timeout. */
@@ -218,30 +217,48 @@ export interface Night {
   readonly sale: number;
 }
 
-export const night = defineChecks<typeof logEvents>().defineMetric<Night["seconds"]>({
+export const night = defineChecks<typeof logEvents>().defineMetric<
+  Pick<Night, "seconds" | "pause">
+>({
   id: "night",
-  start: () => [],
-  step(seconds, _, world) {
-    const missing = Math.min(NIGHT, Math.floor(world.time / SECOND)) + 1 - seconds.length;
-    if (missing <= 0) return seconds;
+  start: () => ({ seconds: [], pause: null }),
+  step(chart, _, world) {
+    const missing = Math.min(NIGHT, Math.floor(world.time / SECOND)) + 1 - chart.seconds.length;
+    if (missing <= 0) return chart;
     const queue = serverIn(world)?.queue ?? [];
     const retries = queue.filter(({ attempt }) => attempt > 1).length;
     const now = [queue.length - retries, retries] as const;
-    return [...seconds, ...Array.from({ length: missing }, () => now)];
+    return { ...chart, seconds: [...chart.seconds, ...Array.from({ length: missing }, () => now)] };
+  },
+  on: {
+    pause: (chart, { node, time }) =>
+      node === "s1" ? { ...chart, pause: { from: time / SECOND, to: null } } : chart,
+    resume: (chart, { node, time }) =>
+      node === "s1" && chart.pause
+        ? { ...chart, pause: { ...chart.pause, to: time / SECOND } }
+        : chart,
   },
   read: () => [],
-  figure: (seconds, { settings }): Illustration<Night> => ({
-    type: "illustration",
-    name: "client-server/night",
-    title: "The queue through the night",
-    facts: {
-      seconds,
-      length: NIGHT,
-      waiting: (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b),
-      limit: timeoutIn(settings.parameters) / SERVICE,
-      sale: SERVICE / SECOND,
-    },
-  }),
+  figure({ seconds, pause }, { settings: { parameters } }): Illustration<Night> {
+    const limit = timeoutIn(parameters) / SERVICE;
+    // The scale depends on the settings, so that the charts of two runs share it.
+    const backlog = ((2 * MARGIN * loadIn(parameters) - 1) * NIGHT * SECOND) / SERVICE + HEADROOM;
+    const peak = Math.max(0, ...seconds.map(([first, retries]) => first + retries));
+    return {
+      type: "illustration",
+      name: "client-server/night",
+      title: "The queue through the night",
+      facts: {
+        seconds,
+        pause,
+        length: NIGHT,
+        most: 20 * Math.ceil(Math.max(HEADROOM, 1.5 * limit, backlog, peak) / 20),
+        waiting: (seconds.at(-1) ?? [0, 0]).reduce((a, b) => a + b),
+        limit,
+        sale: SERVICE / SECOND,
+      },
+    };
+  },
 });
 
 export interface Storm {
@@ -271,11 +288,3 @@ export const stormLoop = figureMetric("loop", (world): Illustration<Storm> => {
     },
   };
 });
-
-/** Compares a fixed wait between retries with one that doubles. The fact is the timeout in seconds. */
-export const backoff = figureMetric("backoff", ({ settings }): Illustration<number> => ({
-  type: "illustration",
-  name: "client-server/backoff",
-  title: "What if no response ever comes?",
-  facts: timeoutIn(settings.parameters) / SECOND,
-}));

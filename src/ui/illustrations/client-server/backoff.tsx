@@ -1,94 +1,142 @@
-/** When a client that never gives up would retry, with a fixed wait and with one that doubles. */
+/** A toy in which the learner stretches the waits between three retries, so that they outlast an outage. */
 import {
   Arrow,
   At,
-  Bubble,
   Chip,
+  Emblem,
+  ExampleTag,
   Person,
+  SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Thumb } from "../kit/Thumb.tsx";
+import { useDial } from "../kit/use-dial.ts";
+import { attemptsWith, FIRST_WAIT, REOPENS, SHOWTIME, type Attempts } from "./parts/backoff.ts";
 import { Cards, Note } from "./parts/props.tsx";
 
-/** The moments of each client's requests, in timeouts since the first. */
-const SCHEDULES = [
-  { name: "Same wait", sends: Array.from({ length: 16 }, (_, i) => i) },
-  { name: "Double the wait", sends: [0, 1, 3, 7, 15] },
-];
+const FACTORS = [1, 1.5, 2, 2.5, 3];
+/** The most retries that the learner's app sends. */
+const LIMIT = 3;
+/** The length of the timeline, in seconds. */
+const SPAN = 59;
 
-function Picture({ facts: timeout, width, height, time }: PictureProps<number>) {
-  /** The timeouts that have passed since the first request. */
-  const now = Math.min(15, time / 1e6 / timeout);
-  const retriesIn = (sends: readonly number[]): string => {
-    const count = sends.findLastIndex((at) => at <= now);
-    return `${count} ${count === 1 ? "retry" : "retries"}`;
-  };
-  // The clerks react only once the two schedules are clearly different.
-  const hasVerdict = now > 4;
-  const step = (0.88 * width) / 15;
-  const size = width > 500 ? 19 : 14;
+function verdictOf({ sends, outcome }: Attempts): string {
+  if (outcome === "gave up") return "Out of retries, and it’s still down!";
+  return outcome === "served"
+    ? `In at ${sends.at(-1)} s, with ${sends.length - 1} retries`
+    : `In at ${sends.at(-1)} s, but the movie started!`;
+}
+
+interface RowProps {
+  readonly title: string;
+  readonly attempts: Attempts;
+  readonly xOf: (second: number) => number;
+  readonly height: number;
+  readonly size: number;
+}
+
+/** Draws one app's requests on a timeline, below the origin. */
+function Row({ title, attempts, xOf, height, size }: RowProps) {
+  const { sends, outcome } = attempts;
+  const isServed = outcome === "served";
+  const isFrugal = sends.length - 1 <= LIMIT;
+  const [top, line, bottom] = [0.4 * height, 0.73 * height, 0.94 * height];
+  const note = 0.85 * (xOf(FIRST_WAIT) - xOf(0));
+  const zones = [
+    { from: -2, to: REOPENS, name: "Box office down", fill: tint("bad", 0.14) },
+    { from: REOPENS, to: SHOWTIME, name: "Open", fill: tint("good", 0.2) },
+    { from: SHOWTIME, to: SPAN, name: "Jaws is on", fill: SCENERY.night },
+  ];
   return (
     <>
-      <Cards rows={2} width={width} height={height} />
-      {SCHEDULES.map(({ name, sends }, row) => (
-        <At key={name} x={0.06 * width} y={(0.37 + 0.49 * row) * height}>
-          <Person
-            id="c1"
-            x={step / 2}
-            y={-0.22 * height}
-            size={0.16 * height}
-            mood={row ? "neutral" : "worried"}
+      <Person
+        id="c1"
+        x={14 + 0.15 * height}
+        y={0.21 * height}
+        size={0.3 * height}
+        mood={isServed ? "happy" : "sad"}
+      />
+      <Text x={22 + 0.3 * height} y={0.11 * height} anchor="start" text={title} size={size} />
+      <g aria-live="polite">
+        <Chip
+          x={22 + 0.3 * height}
+          y={0.27 * height}
+          anchor="start"
+          text={verdictOf(attempts)}
+          size={size}
+          hue={!isServed ? "bad" : isFrugal ? "good" : "warning"}
+          look={isServed && isFrugal ? "solid" : "soft"}
+        />
+      </g>
+      {zones.map(({ from, to, name, fill }) => (
+        <g key={name}>
+          <rect
+            x={xOf(from)}
+            y={top}
+            width={xOf(to) - xOf(from)}
+            height={bottom - top}
+            style={{ fill }}
           />
-          {width > 500 && (
-            <At x={0.81 * width} y={-0.23 * height}>
-              <Person
-                look={4}
-                size={0.16 * height}
-                mood={hasVerdict ? (row ? "happy" : "sad") : "neutral"}
-              />
-              {hasVerdict && (
-                <Bubble x={-36} side="left" text={row ? "Thank you!" : "Please stop!"} size={16} />
-              )}
-            </At>
-          )}
-          <Chip
-            x={0.1 * width}
-            y={-0.23 * height}
-            anchor="start"
-            text={`${name}: ${retriesIn(sends)}${width > 500 ? ` in ${Math.floor(now * timeout)} s` : ""}`}
-            size={size}
-            hue={hasVerdict ? (row ? "good" : "bad") : "gray"}
-          />
-          {sends.map((at, i) => {
-            const gap = at - (sends[i - 1] ?? 0);
-            if (i > 0 && now <= at - gap) return null;
-            const rise = Math.min(0.11 * height, 0.3 * gap * step);
-            return (
-              <g key={at}>
-                {at <= now && <Note x={at * step} size={0.85 * step} isRetry={i > 0} />}
-                {i > 0 && (
-                  <Arrow
-                    from={[(at - gap) * step, -0.4 * step]}
-                    to={[at * step, -0.4 * step]}
-                    bend={rise}
-                    progress={1 - (at - now) / gap}
-                    width={1.8}
-                  />
-                )}
-                {i > 0 && (row > 0 || i === 1) && (
+          <Text x={xOf((from + to) / 2)} y={top + 0.8 * size} text={name} size={size - 1} />
+        </g>
+      ))}
+      <g opacity={0.25}>
+        <Emblem name="shark" x={xOf((SHOWTIME + SPAN) / 2)} y={line} size={0.3 * height} />
+      </g>
+      {sends.map((at, i) => {
+        const previous = sends[i - 1];
+        return (
+          <g key={i}>
+            <Note x={xOf(at)} y={line} size={note} isRetry={i > 0} />
+            {previous !== undefined && (
+              <>
+                <Arrow
+                  from={[xOf(previous), line - 0.4 * note]}
+                  to={[xOf(at), line - 0.4 * note]}
+                  bend={0.06 * height}
+                  width={1.8}
+                />
+                {(i === 1 || at - previous > FIRST_WAIT) && (
                   <Text
-                    x={(at - gap / 2) * step}
-                    y={0.3 * step + 14}
-                    text={`${gap * timeout} s`}
+                    x={xOf((previous + at) / 2)}
+                    y={bottom - 0.8 * size}
+                    text={`${at - previous} s`}
                     size={size - 1}
                   />
                 )}
-              </g>
-            );
-          })}
-        </At>
-      ))}
+              </>
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const dial = useDial("Backoff", FACTORS, 1, (factor) => `× ${factor}`);
+  const size = width > 500 ? 18 : 14;
+  const xOf = (second: number) => 12 + ((width - 24) * (second + 2)) / (SPAN + 2);
+  const row = { xOf, size, height: (height - 6) / 2 };
+  const lastOf = (factor: number) => attemptsWith(factor, LIMIT).sends.at(-1)!;
+  return (
+    <>
+      <Cards rows={2} width={width} height={height} />
+      <At y={4}>
+        <Row title="Same wait, no limit" attempts={attemptsWith(1, Infinity)} {...row} />
+      </At>
+      <ExampleTag x={width - 14} y={22} anchor="end" size={13} />
+      <At y={4 + row.height}>
+        <Row
+          title={`${LIMIT} retries, each wait × ${dial.value}`}
+          attempts={attemptsWith(dial.value, LIMIT)}
+          {...row}
+        />
+      </At>
+      <Thumb dial={dial} at={(factor) => [xOf(lastOf(factor) + 1) + 12, 4 + 1.73 * row.height]} />
     </>
   );
 }
@@ -98,7 +146,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: timeout }) =>
-    `In ${15 * timeout} seconds, a fixed wait sends 15 retries, and a doubling wait sends 4.`,
+  describe: () =>
+    `In this example, the box office is down for ${REOPENS} seconds, and the movie starts in ${SHOWTIME}. One app retries every ${FIRST_WAIT} seconds. Yours has ${LIMIT} retries, and you set how fast its waits grow.`,
   Picture,
-} satisfies Drawing<number>;
+} satisfies Drawing<null>;

@@ -147,7 +147,10 @@ function Picture({ width, height }: PictureProps<null>) {
               </At>
             </>
           ) : (
-            <Text text={isLost ? "Your memory is empty" : "Your list, on disk"} size={text} />
+            <Text
+              text={isLost ? "Your memory is empty" : "On disk: slower, but safe"}
+              size={text}
+            />
           )}
         </At>
         {isLost && <Emblem name="person-shrugging" y={0.47 * height} size={0.32 * height} />}

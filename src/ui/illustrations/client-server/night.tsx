@@ -17,18 +17,14 @@ import {
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { Awning, Street } from "./parts/props.tsx";
 
-/** The chart has room for this many requests, or a multiple of it. A longer queue is cut off, so the limit stays readable. */
-const SCALE = 40;
-
 function Picture({ facts, width, height }: PictureProps<Night>) {
-  const { seconds, length, waiting, limit, sale } = facts;
+  const { seconds, length, most, pause, waiting, limit, sale } = facts;
   const isWide = width > 500;
   const booth = isWide ? 120 : 86;
-  const [left, right, top, base] = [48, width - booth - (isWide ? 150 : 34), 22, height - 34];
+  const [left, right, top, base] = [48, width - booth - (isWide ? 150 : 34), 36, height - 34];
   const totals = seconds.map(([first, retries]) => first + retries);
-  const most = SCALE * Math.ceil((1.5 * limit) / SCALE);
   const xOf = (second: number) => left + ((right - left) * second) / length;
-  const yOf = (count: number) => base - (base - top) * Math.min(1, count / most);
+  const yOf = (count: number) => base - (base - top) * (count / most);
   const areaOf = (counts: readonly number[]) =>
     `M${left} ${base} ${counts.map((count, i) => `L${xOf(i)} ${yOf(count)}`).join(" ")} V${base} Z`;
   const isSwamped = waiting > limit;
@@ -44,6 +40,18 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
         height={yOf(limit) - top}
         style={{ fill: tint("bad", 0.08) }}
       />
+      {pause && (
+        <>
+          <rect
+            x={xOf(pause.from)}
+            y={top}
+            width={Math.max(0, xOf(pause.to ?? seconds.length - 1) - xOf(pause.from))}
+            height={base - top}
+            style={{ fill: tint("gray", 0.35) }}
+          />
+          <Text x={xOf(pause.from)} y={base + 14} anchor="start" text="pause" size={13} />
+        </>
+      )}
       {Object.entries(layers).map(([name, counts]) => (
         <Explained
           key={name}
@@ -72,18 +80,19 @@ function Picture({ facts, width, height }: PictureProps<Night>) {
         strokeWidth={2}
         style={{ fill: "none", stroke: EDGE }}
       />
-      <Chip x={left + 6} y={top + 14} anchor="start" text="calls time out" hue="bad" size={13} />
+      <Text x={18} y={20} anchor="start" text="Requests in the queue" size={13} />
+      <Text
+        x={left + 0.2 * (right - left)}
+        y={top + 12}
+        anchor="start"
+        text="calls time out"
+        hue="bad"
+        size={13}
+      />
       {[0, most].map((count) => (
-        <Text
-          key={count}
-          x={left - 6}
-          y={yOf(count)}
-          anchor="end"
-          text={count > 0 ? `${count}+` : "0"}
-          size={13}
-        />
+        <Text key={count} x={left - 6} y={yOf(count)} anchor="end" text={String(count)} size={13} />
       ))}
-      <Text x={left} y={base + 14} anchor="start" text="doors open" size={13} hue="gray" />
+      <Text x={xOf(length / 2)} y={base + 14} text={`${length / 2} s`} size={13} hue="gray" />
       <Text x={right} y={base + 14} anchor="end" text={`${length} s`} size={13} hue="gray" />
       {isWide && (
         <At x={right + 76} y={height - 58}>

@@ -1,4 +1,4 @@
-/** A bar for each call's wait, under a line for the timeout. Everyone who gave up stands above the chart. */
+/** A bar for each call's wait, under a line for the timeout. The customer behind each late call stands above the chart. */
 import type { ResponseTimes } from "../../../protocols/client-server/pictures.ts";
 import { At, Chip, color, EDGE, Explained, Panel, Person, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
@@ -7,15 +7,13 @@ import { Awning, SIGN, Street, Ticket } from "./parts/props.tsx";
 const SECOND = 1e6;
 /** The chart has room for this many calls, so that its bars stay in place as it fills. */
 const CALLS = 200;
-/** The customers' looks leave out the clerk's. */
-const LOOKS = [3, 6, 5, 0, 1, 2, 7];
 
 function summaryOf({ calls }: ResponseTimes): string {
   const failed = calls.filter(({ ok }) => !ok);
   const isCharged = failed.length > 0 && failed.every(({ took }) => took !== null);
   return isCharged
-    ? `All ${failed.length} who gave up were charged`
-    : `${failed.length} of ${calls.length} gave up`;
+    ? `All ${failed.length} late calls were charged`
+    : `${failed.length} of ${calls.length} calls timed out`;
 }
 
 function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
@@ -87,14 +85,7 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
         const from = row + 0.5 * seat;
         return (
           <g key={id}>
-            <Person
-              x={x}
-              y={row}
-              look={LOOKS[k % LOOKS.length]!}
-              shirt={k < LOOKS.length ? undefined : "gray"}
-              mood="sad"
-              size={0.95 * seat}
-            />
+            <Person id={id.split(".")[0]!} x={x} y={row} mood="sad" size={0.95 * seat} />
             {took !== null && (
               <Explained as="Late response: a ticket that arrived after its buyer gave up">
                 <Ticket x={x} y={from} size={0.75 * seat} />
@@ -106,7 +97,7 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
       <Text
         x={width / 2}
         y={base + 17}
-        text="One bar per call, in order. Red ones gave up."
+        text="One bar per call, in order. Red ones timed out."
         size={size}
       />
     </>

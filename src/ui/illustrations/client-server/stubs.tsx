@@ -1,70 +1,202 @@
-/** The inside of Alice's phone and of the booth: a call goes down through one stub and up through the other. */
-import { Arrow, At, Chip, EDGE, hueOf, Panel, Person, SCENERY, Text } from "../kit/index.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
+/** A puzzle inside Alice's phone and the booth, in which the learner packs a call that has a pointer as its argument. */
+import { useState } from "react";
+import {
+  Arrow,
+  At,
+  Chip,
+  EDGE,
+  ExampleTag,
+  hueOf,
+  Panel,
+  Person,
+  SCENERY,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import {
+  isRightMovie,
+  movieFor,
+  PHONE,
+  POINTER,
+  SERVER,
+  type Argument,
+} from "./parts/marshaling.ts";
 import { Awning, Cards, Note, Ticket } from "./parts/props.tsx";
 
-const SIDES = [
-  { title: "App", code: 'buy("Jaws")', stub: "packs the call", fill: SCENERY.metal },
-  { title: "Server", code: "sells seat F7", stub: "unpacks it", fill: SCENERY.velvet },
-];
+/** Explains the ticket that came back. */
+function verdictOf(argument: Argument): string {
+  if (argument === POINTER) return `Bambi?! The\nserver read its\nown address ${POINTER}.`;
+  return isRightMovie(movieFor(argument))
+    ? "Jaws! Send\nthe data, not\nthe pointer."
+    : `${argument}?! That’s\nnot what’s at\naddress ${POINTER}.`;
+}
+
+interface MemoryProps {
+  readonly slots: typeof PHONE;
+  readonly width: number;
+  readonly height: number;
+  readonly size: number;
+  /** The address that the server read by mistake. */
+  readonly misread?: Argument | undefined;
+  readonly onPack?: (movie: string) => void;
+}
+
+/** Draws a computer's memory around the origin. With `onPack`, each slot is a button. */
+function Memory({ slots, width, height, size, misread, onPack }: MemoryProps) {
+  const slot = { width: width / 2 - 3, height };
+  return (
+    <>
+      <Text y={-height / 2 - 0.8 * size} text="Memory" size={size} />
+      {Object.entries(slots).map(([address, movie], i) => {
+        const words = <Text text={`${address}\n${movie}`} size={size} />;
+        const hue = Number(address) === misread ? "bad" : undefined;
+        return (
+          <At key={address} x={(i - 0.5) * (slot.width + 4)}>
+            {onPack ? (
+              <Button
+                label={`Pack ${movie}, from address ${address}`}
+                {...slot}
+                onPress={() => onPack(movie)}
+              >
+                {words}
+              </Button>
+            ) : (
+              <>
+                <Panel x={-slot.width / 2} y={-height / 2} {...slot} hue={hue} />
+                {words}
+              </>
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [size, side] = width > 500 ? [20, 210] : [13, 116];
-  const [top, code, stub, tall] = [0.06 * height, 0.29 * height, 0.66 * height, 0.21 * height];
+  const [{ argument, isSent }, setCall] = useState({
+    argument: POINTER as Argument,
+    isSent: false,
+  });
+  const isWide = width > 500;
+  const [size, side] = isWide ? [18, 210] : [13, 114];
+  const [top, code, stub, tall] = [0.04 * height, 0.46 * height, 0.7 * height, 0.15 * height];
   const [left, right] = [side + 14, width - side - 14];
-  const [there, back] = [stub + 0.22 * tall, stub + 0.78 * tall];
+  const [there, back] = [stub + 0.1 * tall, stub + 0.85 * tall];
   const hues = [hueOf("request"), "orange"] as const;
+  const movie = movieFor(argument);
+  const isSolved = isSent && isRightMovie(movie);
+  const packed = argument === POINTER ? `address ${POINTER}` : `“${argument}”`;
+  const memory = { width: side - 10, height: 0.125 * height, size };
+  const sides = [
+    { title: "App", does: `buy(address ${POINTER})`, stub: "packs the call" },
+    { title: "Server", does: isSent ? `sells ${movie}` : "waits", stub: "unpacks it" },
+  ];
   return (
     <>
       <Cards rows={1} width={width} height={height} />
-      {SIDES.map((one, i) => (
+      <Cheer when={isSolved} />
+      {sides.map((one, i) => (
         <At key={i} x={i === 0 ? 12 + side / 2 : width - 12 - side / 2}>
           <rect
             x={-side / 2}
             y={top}
             width={side}
-            height={0.86 * height}
-            rx={i === 0 ? 24 : 5}
+            height={0.835 * height}
+            rx={i === 0 ? 14 : 5}
             strokeWidth={3}
-            style={{ fill: one.fill, stroke: EDGE }}
+            style={{ fill: i === 0 ? SCENERY.metal : SCENERY.velvet, stroke: EDGE }}
           />
           {i === 1 && (
-            <At y={top - 10}>
-              <Awning width={side + 10} drop={8} />
+            <At y={top - 6}>
+              <Awning width={side + 10} drop={4} />
             </At>
           )}
           <Person
             id={i === 0 ? "c1" : "s1"}
             look={4}
-            mood="happy"
-            y={0.21 * height}
-            size={3.6 * size}
+            mood={!isSent ? "neutral" : isSolved ? "happy" : i === 0 ? "sad" : "worried"}
+            y={0.165 * height}
+            size={0.16 * height}
           />
+          <At y={0.375 * height}>
+            {i === 0 ? (
+              <Memory
+                slots={PHONE}
+                {...memory}
+                onPack={(title) => setCall({ argument: title, isSent: false })}
+              />
+            ) : (
+              <Memory slots={SERVER} {...memory} misread={isSent ? argument : undefined} />
+            )}
+          </At>
           {[
-            { y: code, name: one.title, text: one.code },
-            { y: stub, name: "Stub", text: one.stub },
+            { y: code, name: one.title, text: one.does },
+            { y: stub, name: i === 0 ? "Stub (you)" : "Stub", text: one.stub },
           ].map(({ y, name, text }) => (
             <At key={name} y={y}>
-              <Panel x={8 - side / 2} y={0} width={side - 16} height={tall} />
+              <Panel x={5 - side / 2} y={0} width={side - 10} height={tall} />
               <Text y={0.3 * tall} text={name} size={size + 2} />
               <Text y={0.7 * tall} text={text} size={size} hue={hues[0]} />
             </At>
           ))}
           {hues.map((hue, k) => {
+            if (!isSent && i + k > 0) return null;
             const [from, to] = k === i ? [code + tall, stub] : [stub, code + tall];
             const x = (0.4 * k - 0.2) * side;
-            return <Arrow key={k} from={[x, from]} to={[x, to]} hue={hue} width={5} gap={4} />;
+            return <Arrow key={k} from={[x, from]} to={[x, to]} hue={hue} width={4} gap={3} />;
           })}
         </At>
       ))}
-      <Arrow from={[left - 10, there]} to={[right + 10, there]} hue={hues[0]} width={5} />
-      <Note x={width / 2} y={there} size={2.6 * size} isRetry={false} />
-      <Chip x={width / 2} y={there - 2 * size} text="buy, “Jaws”" size={size} hue={hues[0]} />
-      <Arrow from={[right + 10, back]} to={[left - 10, back]} hue={hues[1]} width={5} />
-      <Ticket x={width / 2} y={back} size={2.8 * size} />
-      <Chip x={width / 2} y={back + 2 * size} text="“F7”" size={size} hue={hues[1]} />
-      <Arrow from={[left, code + tall / 2]} to={[right, code + tall / 2]} isDashed />
-      <Text x={width / 2} y={code} text={"How it looks\nto the app"} size={size} />
+      {!isSent && (
+        <>
+          <Text x={width / 2} y={code - 0.6 * size} text={"How it looks\nto the app"} size={size} />
+          <Arrow from={[left, code + 0.3 * tall]} to={[right, code + 0.3 * tall]} isDashed />
+        </>
+      )}
+      <g aria-live="polite">
+        {isSent && (
+          <Chip
+            x={width / 2}
+            y={0.3 * height}
+            text={verdictOf(argument)}
+            size={isWide ? 22 : 13}
+            hue={isSolved ? "good" : "bad"}
+          />
+        )}
+      </g>
+      <Chip
+        x={width / 2}
+        y={there - (isWide ? 46 : 40)}
+        text={`buy,${isWide ? " " : "\n"}${packed}`}
+        size={size}
+        hue={hues[0]}
+      />
+      <Arrow from={[left, there]} to={[right, there]} hue={hues[0]} width={4} isDashed={!isSent} />
+      <At x={isSent ? right - 2.6 * size : left + 2 * size} y={there}>
+        <Note size={2.6 * size} isRetry={false} />
+      </At>
+      {isSent && (
+        <>
+          <Arrow from={[right, back]} to={[left, back]} hue={hues[1]} width={4} />
+          <Ticket x={width / 2} y={back} size={2.8 * size} />
+        </>
+      )}
+      <At x={width / 2} y={0.925 * height}>
+        <Button
+          label={isSent ? "Start over" : "Send"}
+          width={isWide ? 150 : 100}
+          height={isWide ? 42 : 34}
+          onPress={() => setCall({ argument: isSent ? POINTER : argument, isSent: !isSent })}
+        >
+          <Text text={isSent ? "Start over" : "Send"} size={size + 3} hue="blue" />
+        </Button>
+      </At>
+      <Text x={12 + side / 2} y={0.93 * height} text="IDL: buy(movie)" size={size} hue="gray" />
+      <ExampleTag x={width - 14} y={0.93 * height} anchor="end" size={13} />
     </>
   );
 }
@@ -75,6 +207,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "The app calls its stub, which packs the function’s name and “Jaws” into a message. The server’s stub unpacks it, and seat F7 comes back the same way.",
+    `In this example, you’re the app’s stub. The app passes address ${POINTER}, which holds “${PHONE[POINTER]}” on the phone and “${SERVER[POINTER]}” on the server.`,
   Picture,
 } satisfies Drawing<null>;

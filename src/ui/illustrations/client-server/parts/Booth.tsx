@@ -120,8 +120,8 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
             hue="good"
           />
           <Explained
-            as="Wasted: tickets that arrived after their call had ended"
-            forChild="Too late: no one was waiting for these tickets"
+            as="Wasted: tickets that were sold, but got lost or came too late"
+            forChild="Unused: these tickets got lost or came too late"
           >
             <Chip
               y={sill + 0.31 * height}

@@ -61,10 +61,19 @@ export function TimeoutBar({ width, isWide }: Props) {
           width={button}
           height={height - 16}
         >
-          <At y={0.29 * height} opacity={retried === "nothing" ? 0.3 : 1}>
-            <Note size={2.2 * size} isRetry />
+          <At y={0.26 * height} opacity={retried === "nothing" ? 0.3 : 1}>
+            <Note size={2 * size} isRetry />
           </At>
-          <Text y={0.67 * height} text={`retry\n${retried}`} size={size} />
+          <Text y={0.6 * height} text={`retry\n${retried}`} size={size} />
+          {RETRIED.map((option, i) => (
+            <circle
+              key={option}
+              cx={(i - 1.5) * 0.7 * size}
+              cy={0.845 * height}
+              r={0.2 * size}
+              style={{ fill: option === retried ? color("blue") : tint("gray", 0.5) }}
+            />
+          ))}
         </Clickable>
       </At>
     </>
