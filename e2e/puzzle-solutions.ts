@@ -74,6 +74,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "circuit-breaker/layers": ["2.3", "Web retries", "Search retries"],
   "circuit-breaker/spread": ["8.2", ["The longest wait", "1.4 s"]],
   "circuit-breaker/threshold": ["9.2", ["The threshold", "7 of 10"]],
+  "client-server/stubs": ["1.3", "Pack Jaws", "Send"],
   "client-server/jitter": ["7.3", ["Jitter", "4 s"]],
   "client-server/ledger": [
     "4.3",
