@@ -12,6 +12,14 @@ test("only D’s envelopes put Rome first", () => {
   expect(cards.map((card) => card!.tokens![0]!.text)).toEqual(["#1 Oslo", "#1 Oslo", "#1 Rome"]);
 });
 
+test("only D can prove what it was told", () => {
+  expect(stamps(closeUp("evidence", "5-no-commit", 1.29))).toEqual([
+    "nothing",
+    "no proof",
+    "has proof",
+  ]);
+});
+
 test("a forged order is rejected only if signatures are on", () => {
   expect(closeUp("forgery", "6-oral", 1.41).rows[0]!.cards[0]).toMatchObject({
     value: "Atlantis",

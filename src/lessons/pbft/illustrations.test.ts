@@ -10,7 +10,7 @@ const figure = (id: string, run: string, seconds: number) =>
 test("D counts only the prepares that match what the primary told it", () => {
   const alone = { prepares: { voters: ["r3"] }, hasCertificate: false, gold: null };
   expect(figure("banks", "3-two-orders", 1.41)).toMatchObject({
-    facts: { isSplit: false, banks: [{}, { gold: "Rome" }, {}, alone] },
+    facts: { isSplit: false, banks: [{}, { gold: "Oslo" }, {}, alone] },
   });
 });
 
@@ -63,10 +63,9 @@ test("the lab has no picture if a replica or a client would be missing", () => {
     expect(figureOf(play(scenario, script, 0), "banks-lab")).toBeNull();
 });
 
-test("B counts a valid view-change message, but not a forged one", () => {
-  expect(figure("banks", "6-you-are-b", 3.05)).toMatchObject({
-    facts: { banks: [{}, { complainers: ["r2"] }, {}, {}] },
-  });
+test("the attack’s picture switches to the roads once the gold is split", () => {
+  expect(figure("attack", "5-challenge", 2.6)).toMatchObject({ name: "pbft/banks" });
+  expect(figure("attack", "5-no-commit", 2.6)).toMatchObject({ name: "pbft/roads" });
 });
 
 test("all four requests count while the pre-prepares are still in flight", () => {

@@ -13,7 +13,7 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { checkpoint, envelopes, replies } from "../../protocols/pbft/close-ups.ts";
+import { checkpoint, envelopes, evidence, replies } from "../../protocols/pbft/close-ups.ts";
 import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
 import { desk } from "../../protocols/pbft/desk.ts";
 import { inbox } from "../../protocols/pbft/inbox.ts";
@@ -115,6 +115,7 @@ export const scenario = lesson({
     signatures,
     handover,
     envelopes,
+    evidence,
     pattern,
     waits,
   ],
@@ -141,6 +142,7 @@ export const scenario = lesson({
     "Will the backups wait?": "Will the others wait?",
     "view-change": "new caller",
     prepare: "heard",
+    votes: "heard",
     certificate: "ticket",
     commit: "ready",
     prepares: "first check",

@@ -27,7 +27,7 @@ export interface Bank {
   readonly isLiar: boolean;
   readonly isPrimary: boolean;
   readonly view: number;
-  /** The request that the tallies are about: #1, or in the lab the next to execute. */
+  /** The request that the tallies are about: the one that a scene follows, or in the lab the next to execute. */
   readonly request: string | null;
   readonly seq: number | null;
   /** The primary that signed its pre-prepare, and the view in which it did. */
@@ -37,8 +37,6 @@ export interface Bank {
   readonly hasCertificate: boolean;
   /** This is the request that the bank already executed as `seq`, if it differs from `request`. */
   readonly executedInstead: string | null;
-  /** These are the other replicas whose view-change messages it has accepted. */
-  readonly complainers: readonly NodeId[];
   /** Where this bank's gold is. */
   readonly gold: string | null;
 }
@@ -52,19 +50,21 @@ export interface Banks {
   readonly isLab: boolean;
   /** How much the picture shows: just the logs, the votes too, or also the views and their timers. */
   readonly detail: "logs" | "votes" | "views";
-  /** Whether the three phases' letters are drawn, even though the banks show only their logs. */
-  readonly showsPhases?: boolean;
+  /** The sequence number whose votes a scene shows. The default is 1. */
+  readonly follows?: number;
   /** If it's set, the picture features the letters between these replicas. */
   readonly between?: readonly NodeId[];
   /** If it's set, the picture features this phase's letters, and keeps them after they arrive. */
   readonly phase?: "pre-prepare" | "view-change";
+  /** Whether the picture leaves out a liar's own log and gold, about which PBFT promises nothing. */
+  readonly hidesLiars?: boolean;
   /** Whether the learner writes the primary's pre-prepares. */
   readonly isForging?: boolean;
   /** If it's set, the picture times the first request. */
   readonly wait?: { readonly asked: Micros; readonly answered?: Micros };
 }
 
-export interface Roads extends Pick<Banks, "banks"> {
+export interface Roads extends Pick<Banks, "banks" | "hidesLiars"> {
   readonly cities: readonly [string, string];
 }
 
@@ -73,9 +73,9 @@ const NO_VOTES: Tally = { voters: [], needs: 0 };
 /** The pictures have room for this many replicas and clients. */
 const [SHOWN, CLIENTS] = [4, 2];
 
-function progressOf(replica: Replica, isLab: boolean) {
+function progressOf(replica: Replica, isLab: boolean, follows = 1) {
   const { log, executed } = replica;
-  const slot = isLab ? (log[executed + 1] ?? log[executed]) : log[1];
+  const slot = isLab ? (log[executed + 1] ?? log[executed]) : log[follows];
   const tally = (type: Vote["type"]): Tally => {
     const needs = needed(replica, type);
     const voters = slot ? matching(replica, type, slot) : [];
@@ -118,7 +118,7 @@ const DOWN = {
 export function banksIn(
   world: World,
   isLab: boolean,
-  look: Pick<Banks, "detail" | "between" | "phase" | "isForging" | "showsPhases"> = {
+  look: Pick<Banks, "detail" | "between" | "phase" | "isForging" | "follows" | "hidesLiars"> = {
     detail: "views",
   },
 ): Illustration<Banks> {
@@ -144,8 +144,7 @@ export function banksIn(
           isLiar: node.traitor !== null,
           view,
           gold,
-          complainers: Object.values(replica?.changes ?? {}).map((change) => change.replica),
-          ...(replica ? progressOf(replica, isLab) : DOWN),
+          ...(replica ? progressOf(replica, isLab, look.follows) : DOWN),
         };
       }),
       clients: clients
@@ -159,13 +158,18 @@ export function banksIn(
   };
 }
 
-const roadsTo = (id: string, cities: Roads["cities"], name = "pbft/roads") =>
-  figureMetric(id, (world): Illustration<Roads> => ({
-    type: "illustration",
-    name,
-    title: "Where does the gold go?",
-    facts: { banks: banksIn(world, false).facts.banks, cities },
-  }));
+const roadsIn = (world: World, look: Omit<Roads, "banks">): Illustration<Roads> => ({
+  type: "illustration",
+  name: "pbft/roads",
+  title: "Where does the gold go?",
+  facts: { banks: banksIn(world, false).facts.banks, ...look },
+});
+
+const splitIn = (world: World) => roadsIn(world, { cities: ["Rome", "Oslo"], hidesLiars: true });
+const heistIn = (world: World) => roadsIn(world, { cities: ["Atlantis", "Oslo"] });
+
+const honestBanks = (id: string, look: Pick<Banks, "detail" | "between" | "phase">) =>
+  figureMetric(id, (world) => banksIn(world, false, { ...look, hidesLiars: true }));
 
 export interface Example {
   readonly topic: "headcount" | "mac";
@@ -182,34 +186,35 @@ const example = (topic: Example["topic"], title: string) =>
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
   figureMetric("logs", (world) => banksIn(world, false, { detail: "logs" })),
-  figureMetric("logs-and-phases", (world) =>
-    banksIn(world, false, { detail: "logs", showsPhases: true }),
-  ),
-  figureMetric("votes", (world) => banksIn(world, false, { detail: "votes" })),
-  figureMetric("banks", (world) => banksIn(world, false)),
-  figureMetric("c-and-d", (world) =>
-    banksIn(world, false, { detail: "views", between: ["r2", "r3"] }),
-  ),
+  figureMetric("votes-on-read", (world) => banksIn(world, false, { detail: "votes", follows: 2 })),
+  honestBanks("honest-logs", { detail: "logs" }),
+  honestBanks("votes", { detail: "votes" }),
+  honestBanks("banks", { detail: "views" }),
+  honestBanks("c-and-d", { detail: "views", between: ["r2", "r3"] }),
   figureMetric("lies", (world) =>
     banksIn(world, false, { detail: "votes", phase: "pre-prepare", isForging: true }),
   ),
-  figureMetric("proposals", (world) =>
-    banksIn(world, false, { detail: "views", phase: "pre-prepare" }),
-  ),
-  figureMetric("complaints", (world) =>
-    banksIn(world, false, { detail: "views", phase: "view-change" }),
-  ),
+  honestBanks("proposals", { detail: "views", phase: "pre-prepare" }),
+  honestBanks("complaints", { detail: "views", phase: "view-change" }),
+  // The town gives way to the roads once the learner has split the gold.
+  figureMetric("attack", (world) => {
+    const town = banksIn(world, false, { detail: "views", hidesLiars: true });
+    return town.facts.isSplit ? splitIn(world) : town;
+  }),
   figureMetric("teller", (world) => ({
     ...banksIn(world, false),
     name: "pbft/teller",
     title: "What has r3 heard?",
   })),
-  example("headcount", "All 3f + 1 banks in the worst case (f = 1)"),
+  example("headcount", "Two quorums that overlap as little as possible"),
   example("mac", "Did A really write this?"),
-  roadsTo("bern-or-lima", ["Bern", "Lima"]),
-  roadsTo("roads", ["Rome", "Oslo"]),
-  roadsTo("heist", ["Atlantis", "Oslo"]),
-  roadsTo("convoy", ["Atlantis", "Oslo"], "pbft/convoy"),
+  figureMetric("bern-or-lima", (world) => roadsIn(world, { cities: ["Bern", "Lima"] })),
+  figureMetric("first-split", (world) =>
+    roadsIn(world, { cities: ["Oslo", "Rome"], hidesLiars: true }),
+  ),
+  figureMetric("roads", splitIn),
+  figureMetric("heist", heistIn),
+  figureMetric("convoy", (world) => ({ ...heistIn(world), name: "pbft/convoy" })),
 ];
 
 export const labBanks = figureMetric("banks-lab", (world) =>

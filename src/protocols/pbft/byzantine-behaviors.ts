@@ -117,7 +117,7 @@ function topic(
 }
 
 export const topics: readonly Topic[] = [
-  topic("pre-prepare", "its pre-prepares", ["PrePrepare"], [SWAPPED, FORGED]),
+  topic("pre-prepare", "the order of the requests", ["PrePrepare"], [SWAPPED, FORGED]),
   topic("votes", "its prepares and commits", ["Prepare", "Commit"], [SWAPPED]),
   topic(
     "view-change",

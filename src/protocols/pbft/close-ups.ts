@@ -1,4 +1,4 @@
-/** Close-ups of the primary's proposals, of a client's replies, and of a checkpoint. */
+/** Close-ups of the primary's proposals, of the backups' evidence, of a client's replies, and of a checkpoint. */
 import { formatValue, figureMetric, nodeSelectors, valueColor, type Card } from "#sdk";
 import type { Client } from "./client.ts";
 import { digestOf, nameOf, type PbftMessage } from "./messages.ts";
@@ -25,6 +25,25 @@ export const envelopes = figureMetric("envelopes", (world) => {
       : { title, value: "?", state: "open" };
   });
   return { type: "cards", title: `Inside ${primary}’s envelopes`, rows: [{ cards }] };
+});
+
+/** Shows what each of the first primary's backups can prove about #1. */
+export const evidence = figureMetric("evidence", (world) => {
+  const cards = replicas
+    .all(world)
+    .slice(1)
+    .map((node): Card => {
+      const { log, prepared } = replicas.contextOrDisk(node);
+      const [title, certificate, slot] = [node.spec.id, prepared?.[1], log?.[1]];
+      if (certificate) {
+        const tokens = [chip(nameOf(digestOf(certificate.request)))];
+        return { title, emblem: "ticket", tokens, stamp: "has proof", severity: "warning" };
+      }
+      return slot
+        ? { title, emblem: "envelope", tokens: [chip(nameOf(slot.digest))], stamp: "no proof" }
+        : { title, value: "?", state: "open", stamp: "nothing" };
+    });
+  return { type: "cards", title: "Who knows what about #1?", rows: [{ cards }] };
 });
 
 const clients = nodeSelectors<Client>("client");

@@ -25,7 +25,7 @@ import { Branch } from "./parts/Branch.tsx";
 import { isCheckpoint } from "./parts/checkpoints.ts";
 import { FaintLetter } from "./parts/FaintLetter.tsx";
 import { clearOfBanks, Letter, linesOf } from "./parts/Letter.tsx";
-import { featured, hueOfLetter, inBackground, kindOf, seenBy } from "./parts/letters.ts";
+import { featured, hueOfLetter, inBackground, kindOf } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
 import { Proposals } from "./parts/Proposals.tsx";
 import { StallBar } from "./parts/StallBar.tsx";
@@ -90,7 +90,6 @@ function Picture(picture: PictureProps<Banks>) {
     isPlanning,
     measure,
     nodeOf,
-    you,
   } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : clients.length < 2 ? LONG : NARROW;
@@ -105,35 +104,26 @@ function Picture(picture: PictureProps<Banks>) {
     ...banks.map(({ id }, i) => [id, corner(i, layout.door, layout.doors)] as const),
     ...clients.map((id, i) => [id, [width / 2, seat(i) + (1 - 2 * i) * layout.porch]] as const),
   ]);
-  // The other banks stay shut until the learner's bank ships its gold or leaves the first view.
-  const own = banks.find(({ id }) => id === you);
-  const viewer = own?.gold === null && own.view === 0 ? you : null;
-  const wave = (viewer === null ? featured(picture) : seenBy(viewer, picture))
+  const wave = featured(picture)
     .filter(({ from, to }) => doors.has(from) && doors.has(to))
     // The phases have no names until PBFT is introduced.
     .map((one) =>
-      detail === "logs" && !facts.showsPhases
-        ? { ...one, label: one.label.replace("pre-prepare ", "") }
-        : one,
+      detail === "logs" ? { ...one, label: one.label.replace("pre-prepare ", "") } : one,
     );
   const bankOf = (id: string) => banks.find((bank) => bank.id === id);
   const isFooled = !isLab && nodeOf("c1")?.outcomes?.latest.note === "fooled";
   const heir = banks.find(({ isPrimary, view }) => isPrimary && view > 0);
-  // A client stops grinning about its last result once it asks again.
+  // A client doesn't grin about a result that was stalled, or about its last one once it asks again.
   const moodOf = (id: string) =>
-    nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes ? "neutral" : undefined;
-  const isRefused = ({ fate, label, from, to, value }: Traveler): boolean =>
+    nodeOf(id)?.outcomes && (wait || nodeOf(id)?.waitingSince) ? "neutral" : undefined;
+  const isRefused = ({ fate, label, to, value }: Traveler): boolean =>
     !isLab &&
     fate === "arrived" &&
-    ((/prepare #1 /.test(label) && bankOf(to)?.request !== value) ||
-      (to === viewer &&
-        label.startsWith("view-change") &&
-        !bankOf(to)?.complainers.includes(from)) ||
+    ((/(prepare|commit) #1 /.test(label) && bankOf(to)?.request !== value) ||
       (isCheckpoint(label) && bankOf(to)?.gold !== value));
   // The picture follows requests to the primary, because it acts on them first.
   const isAsking = wave.every(({ from }) => clients.includes(from));
   const reader =
-    you ??
     banks.find(({ isPrimary }) => isAsking && isPrimary)?.id ??
     banks.at(wave.some((one) => ["view-change", "checkpoint"].includes(kindOf(one))) ? 1 : -1)?.id;
   // Once a big wave has arrived, the seals show it, so only one bank's letters remain. The lab also keeps the lost ones.
@@ -183,9 +173,7 @@ function Picture(picture: PictureProps<Banks>) {
     if (one.fate === "lost") return 0.41;
     const stop = isLab
       ? undefined
-      : isOnLink(one.from, one.to) ||
-          viewer !== null ||
-          (detail === "logs" && one.label.startsWith("#"))
+      : isOnLink(one.from, one.to) || (detail === "logs" && one.label.startsWith("#"))
         ? 0.75
         : STOPS[kindOf(one)];
     const end = stop ?? (clients.includes(one.from) ? 0.7 : 0.5);
@@ -259,8 +247,8 @@ function Picture(picture: PictureProps<Banks>) {
           <At key={bank.id} x={x} y={y}>
             <Branch
               {...{ bank, isWide, isSplit, time, detail }}
-              isBrief={you === null && !isLab && !isForChild && banks.some(({ view }) => view > 0)}
-              isShut={viewer !== null && viewer !== bank.id}
+              isBrief={!!between && banks.some(({ view }) => view > 0)}
+              isShut={!!facts.hidesLiars && bank.isLiar}
             />
             {stall && (
               <Text
@@ -352,12 +340,6 @@ function Picture(picture: PictureProps<Banks>) {
             >
               <Person id={id} size={person} mood={moodOf(id)} />
             </Clickable>
-          ) : own ? (
-            <Person
-              id={id}
-              size={person}
-              mood={isSplit ? "sad" : own.gold === null ? "neutral" : "happy"}
-            />
           ) : (
             <Person id={id} size={person} mood={moodOf(id)} />
           )}
@@ -365,7 +347,7 @@ function Picture(picture: PictureProps<Banks>) {
           <g pointerEvents="none">
             <Text x={-0.42 * person} text={id} anchor="end" size={13} />
           </g>
-          {isWide && !own && <Speech id={id} x={26} side="right" max={104} size={13} />}
+          {isWide && <Speech id={id} x={26} side="right" max={104} size={13} />}
         </At>
       ))}
       {letters
@@ -392,8 +374,7 @@ function Picture(picture: PictureProps<Banks>) {
           {isFooled && (
             <Bubble x={width / 2} y={seat(0) + 18} side="below" text="Blub!" hue="bad" size={13} />
           )}
-          {!own &&
-            !isFooled &&
+          {!isFooled &&
             clients.map((id, i) => (
               <Speech
                 key={id}
@@ -409,7 +390,7 @@ function Picture(picture: PictureProps<Banks>) {
             !stall &&
             !wait &&
             !isForChild &&
-            (layout === LONG || isLab || you !== null) &&
+            (layout === LONG || isLab) &&
             !["other", "missed", "ok"].includes(kindOf(headline)) && (
               <Chip
                 x={width / 2}
@@ -429,9 +410,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
+  describe: ({ facts }) =>
     facts.banks
-      .filter(({ id }) => deciding === null || id === deciding)
+      .filter(({ isLiar }) => !(isLiar && facts.hidesLiars))
       .map(
         ({ id, prepares, commits, gold }) =>
           `${id} has ${prepares.voters.length} prepares and ${commits.voters.length} commits, and has executed ${gold ?? "nothing"}.`,

@@ -5,11 +5,12 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   Emblem,
   Envelope,
   ExampleTag,
+  hueOf,
   Mark,
-  Panel,
   SCENERY,
   Scenery,
   Text,
@@ -20,38 +21,55 @@ import { Building } from "./parts/Building.tsx";
 
 const DESCRIPTIONS = {
   headcount:
-    "If f honest banks are slow and f banks lie, a quorum needs f + 1 more honest banks, so that a second quorum can’t form.",
+    "Each of two quorums leaves out f banks. They share f liars and one honest bank, which makes 3f + 1.",
   mac: "Every bank can check A’s signature. Only B, which shares a key with A, can check its MAC.",
 };
 const GROUPS = [
-  { x: -132, places: [0], count: "f", role: "honest,\nbut slow", hue: "gray" },
-  { x: -32, places: [0], count: "f", role: "lying", hue: "bad" },
-  { x: 96, places: [-36, 36], count: "f + 1", role: "honest, and\nwon’t sign twice", hue: "good" },
+  { x: -132, count: "f", role: "Oslo\nonly", hue: hueOf("Oslo") },
+  { x: -44, count: "f", role: "lying,\nsign both", hue: "bad" },
+  { x: 44, count: "1", role: "honest,\nsigns one", hue: "ink" },
+  { x: 132, count: "f", role: "Rome\nonly", hue: hueOf("Rome") },
+] as const;
+const QUORUMS = [
+  { city: "Oslo", x: -176, y: -100, labelY: -100 },
+  { city: "Rome", x: -88, y: -78, labelY: 98 },
 ] as const;
 
 function Headcount() {
   return (
     <>
-      <Panel x={-80} y={-90} width={256} height={196} hue="blue" />
-      <Chip x={48} y={-90} text="The quorum: 2f + 1" hue="blue" look="solid" />
-      {GROUPS.map(({ x, places, count, role, hue }) => (
+      {QUORUMS.map(({ city, x, y, labelY }) => (
+        <g key={city}>
+          <rect
+            x={x}
+            y={y}
+            width={264}
+            height={176}
+            rx={18}
+            strokeWidth={2.5}
+            fillOpacity={0.1}
+            style={{ fill: color(hueOf(city)), stroke: color(hueOf(city)) }}
+          />
+          <Chip
+            x={x + 132}
+            y={labelY}
+            text={`${city}’s quorum: 2f + 1`}
+            hue={hueOf(city)}
+            look="solid"
+            size={13}
+          />
+        </g>
+      ))}
+      {GROUPS.map(({ x, count, role, hue }) => (
         <At key={role} x={x}>
-          {places.map((place) => (
-            <At key={place} x={place} y={-32}>
-              <Building
-                width={60}
-                height={40}
-                roof={28}
-                hasHorns={hue === "bad"}
-                columns={hue === "gray" ? 2 : 4}
-              />
-              {hue === "gray" && <Emblem name="snail" y={20} />}
-            </At>
-          ))}
-          <Text y={38} text={count} hue={hue} size={26} />
-          <Text y={78} text={role} hue={hue} />
+          <At y={-40}>
+            <Building width={56} height={32} roof={24} hasHorns={hue === "bad"} columns={4} />
+          </At>
+          <Text y={16} text={count} hue={hue} size={24} />
+          <Text y={52} text={role} hue={hue} size={13} />
         </At>
       ))}
+      <Text y={127} text="f + f + 1 + f = 3f + 1" size={18} />
     </>
   );
 }
@@ -133,7 +151,7 @@ function Picture({ facts, width, height }: PictureProps<Example>) {
       ) : (
         <>
           <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-          <At x={width / 2} y={0.5 * height} scale={width > 500 ? 1.8 : 1}>
+          <At x={width / 2} y={0.46 * height} scale={width > 500 ? 1.65 : 1}>
             <Headcount />
           </At>
         </>

@@ -14,7 +14,7 @@ import {
 import { Building } from "./parts/Building.tsx";
 import { kindOf } from "./parts/letters.ts";
 
-const HUES = ["gray", "orange", "blue", "green", "gray"] as const;
+const HUES = ["gray", "blue", "blue", "blue", "gray"] as const;
 
 function Picture({ facts, width, height, messages }: PictureProps<Pattern>) {
   const { nodes } = facts;

@@ -20,8 +20,15 @@ import { Building, Truck } from "./parts/Building.tsx";
 import { City } from "./parts/City.tsx";
 import { FaintLetter } from "./parts/FaintLetter.tsx";
 import { kindOf } from "./parts/letters.ts";
+import { Secret } from "./parts/Secret.tsx";
 
-function Picture({ facts: { banks, cities }, width, height, messages }: PictureProps<Roads>) {
+/** Returns the banks. One whose log is hidden has no gold to show. */
+const shownBanks = ({ banks, hidesLiars }: Roads): Roads["banks"] =>
+  banks.map((bank) => (hidesLiars && bank.isLiar ? { ...bank, gold: null, request: null } : bank));
+
+function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
+  const { cities, hidesLiars } = facts;
+  const banks = shownBanks(facts);
   const { nodeOf, isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
@@ -48,7 +55,7 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
       fate === "flying" &&
       label.includes(" #1 ") &&
       indexOf(from) >= 0 &&
-      banks[indexOf(to)]?.gold === null,
+      facts.banks[indexOf(to)]?.gold === null,
   );
   return (
     <g>
@@ -90,6 +97,7 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
       ))}
       {banks.map(({ id, gold, isLiar, isPrimary, request, executedInstead }, i) => {
         const hasLeft = gold !== null && cities.includes(gold);
+        const isShut = !!hidesLiars && isLiar;
         return (
           <g key={id}>
             <At x={xOf(i)} y={top}>
@@ -104,34 +112,38 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
                 />
               )}
               {isPrimary && <Crown y={-roof - 4} size={0.7 * roof} />}
-              {nodeOf(id)?.view.rows?.map(({ text = "", value, pending }, k) => (
-                <Chip
-                  key={k}
-                  y={tall * (0.27 + 0.46 * k)}
-                  text={isWide || text.length < 9 ? text : (value ?? text)}
-                  hue={hueOf(value)}
-                  look={pending ? "open" : "solid"}
-                  size={font}
-                />
-              ))}
+              {isShut && <Secret y={tall / 2} size={0.55 * tall} />}
+              {!isShut &&
+                nodeOf(id)?.view.rows?.map(({ text = "", value, pending }, k, rows) => (
+                  <Chip
+                    key={k}
+                    y={tall * (0.5 + 0.46 * (k - (rows.length - 1) / 2))}
+                    text={isWide || text.length < 9 ? text : (value ?? text)}
+                    hue={hueOf(value)}
+                    look={pending ? "open" : "solid"}
+                    size={font}
+                  />
+                ))}
             </At>
-            <At
-              x={isTour ? legEnd + ((legStart - legEnd) * (i + 0.5)) / banks.length : xOf(i)}
-              y={isTour ? ground - 5 * scale : hasLeft ? gate - 10 * scale : door + 17 * scale}
-              scale={isTour ? (legStart - legEnd) / 270 : scale / 2.1}
-            >
-              {isForChild ? (
-                <Head id={id} y={-16} size={36} />
-              ) : (
-                <g
-                  transform={
-                    isTour || (hasLeft && cityX(gold) < xOf(i)) ? "scale(-1 1)" : undefined
-                  }
-                >
-                  <Truck hue={gold === null ? "gray" : hueOf(gold)} />
-                </g>
-              )}
-            </At>
+            {!isShut && (
+              <At
+                x={isTour ? legEnd + ((legStart - legEnd) * (i + 0.5)) / banks.length : xOf(i)}
+                y={isTour ? ground - 5 * scale : hasLeft ? gate - 10 * scale : door + 17 * scale}
+                scale={isTour ? (legStart - legEnd) / 270 : scale / 2.1}
+              >
+                {isForChild ? (
+                  <Head id={id} y={-16} size={36} />
+                ) : (
+                  <g
+                    transform={
+                      isTour || (hasLeft && cityX(gold) < xOf(i)) ? "scale(-1 1)" : undefined
+                    }
+                  >
+                    <Truck hue={gold === null ? "gray" : hueOf(gold)} />
+                  </g>
+                )}
+              </At>
+            )}
             {request !== null && executedInstead !== null && (
               <Bubble
                 x={xOf(i)}
@@ -176,7 +188,7 @@ function Picture({ facts: { banks, cities }, width, height, messages }: PictureP
       )}
       {(isHeist || isSplit) && (
         <At x={width - 44} y={sidewalk}>
-          <Person id="c1" mood="sad" size={22 * scale} />
+          <Person id={cities[1] === "Rome" ? "c2" : "c1"} mood="sad" size={22 * scale} />
           <Bubble
             y={-12 * scale}
             text={isHeist ? "Where’s\nmy gold?" : "Where’s\nthe rest?"}
@@ -195,6 +207,9 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    facts.banks.map(({ id, gold }) => `${id}’s gold is in ${gold ?? "its vault"}.`).join(" "),
+    facts.banks
+      .filter(({ isLiar }) => !(isLiar && facts.hidesLiars))
+      .map(({ id, gold }) => `${id}’s gold is in ${gold ?? "its vault"}.`)
+      .join(" "),
   Picture,
 } satisfies Drawing<Roads>;

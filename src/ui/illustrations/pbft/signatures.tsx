@@ -151,7 +151,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <g transform={`scale(${scale})`}>
         <Text
           x={10}
-          y={15}
+          y={13}
           anchor="start"
           text={`${round.banks.length} banks. Certificate: ${quorumOf(round)} votes.`}
           size={14}
@@ -176,7 +176,7 @@ function Picture({ width, height }: PictureProps<null>) {
               <Text y={-11} text={bank} size={15} />
               {i === 0 && <Crown y={-34} size={22} />}
               {(refuser === bank || (outcome === "stuck" && !isLiar)) && (
-                <Bubble y={-22} text="Not twice!" hue="good" size={13} />
+                <Bubble y={-20} text="Not twice!" hue="good" size={13} />
               )}
               {CITIES.map((city, k) => (
                 <At key={city} y={19 + 35 * k}>

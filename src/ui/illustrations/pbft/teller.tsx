@@ -66,7 +66,7 @@ function Seals({ label, voters, hue }: SealsProps) {
 }
 
 function Picture({ facts: { banks }, width, height, messages }: PictureProps<Banks>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const scale = width > 500 ? 1.36 : 1;
   const bank = banks.at(-1)!;
   const hue = bank.request === null ? "gray" : hueOf(bank.request);
@@ -89,7 +89,7 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
         return (
           <g key={id}>
             <At x={from[0]} y={0.1 * height} scale={scale}>
-              <Building width={58} height={26} roof={18} hasHorns={isLiar && you === null} />
+              <Building width={58} height={26} roof={18} hasHorns={isLiar} />
               {isForChild ? <Head id={id} y={13} size={24} /> : <Text y={13} text={id} size={16} />}
               {isPrimary && <Crown y={-22} size={22} />}
             </At>
@@ -107,13 +107,7 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
                   text={letter.label.replace(" ", "\n")}
                   hue={hueOfLetter(letter)}
                   size={13 * scale}
-                  look={
-                    letter.fate === "arrived" &&
-                    kindOf(letter) === "prepare" &&
-                    letter.value !== bank.request
-                      ? "gone"
-                      : "solid"
-                  }
+                  look="solid"
                 />
               </>
             )}
@@ -134,7 +128,7 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
         <At y={55}>
           {bank.hasCertificate && <Ticket width={228} height={40} />}
           <Seals
-            label={bank.hasCertificate ? "certificate" : "prepare"}
+            label={bank.hasCertificate ? "certificate" : "votes"}
             voters={votersOf(bank)}
             hue={hue}
           />

@@ -21,6 +21,7 @@ import {
 import { Building, Ticket, Truck, Vault } from "./Building.tsx";
 import { isCheckpoint } from "./checkpoints.ts";
 import { City } from "./City.tsx";
+import { Secret } from "./Secret.tsx";
 import { ViewTimer } from "./ViewTimer.tsx";
 
 /** `seals` is the height of the first row of seals, and `line` the distance between rows. */
@@ -48,11 +49,9 @@ function Seals({
   /** Replaces the name and the seals once the row is full. */
   readonly summary: string | false;
 }) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const { width, seal } = layout;
-  // In a role-play, empty places would tell the learner how many votes to wait for.
-  const places = you === null ? tally.needs : tally.voters.length;
-  const votes = Array.from({ length: places }, (_, i) => tally.voters[i]);
+  const votes = Array.from({ length: tally.needs }, (_, i) => tally.voters[i]);
   const brief = tally.needs > 0 && tally.voters.length === tally.needs && summary;
   return (
     <g>
@@ -98,7 +97,7 @@ function Seals({
 interface BranchProps {
   readonly bank: Bank;
   readonly isWide: boolean;
-  /** Whether the learner, who plays another bank, can't see inside. */
+  /** Whether the bank's log and gold are hidden. */
   readonly isShut: boolean;
   /** Whether full rows of seals give way to words, which leaves room for the certificate's view. */
   readonly isBrief: boolean;
@@ -110,7 +109,7 @@ interface BranchProps {
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
 export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }: BranchProps) {
   const { id, gold, request, proposal, hasCertificate } = bank;
-  const { nodeOf, isForChild, isLab, you } = useEnvironment();
+  const { nodeOf, isForChild, isLab } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
   const { width, height, roof, seals, line, road } = layout;
   const node = nodeOf(id);
@@ -145,16 +144,17 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
         height={height + roof + 12}
       >
         <At opacity={isDown ? 0.45 : 1}>
-          <Building {...layout} hasHorns={bank.isLiar && !isShut} columns={isShut ? 6 : 2} />
+          <Building {...layout} hasHorns={bank.isLiar} />
         </At>
       </Clickable>
       {isForChild ? (
         <Head id={id} y={-0.45 * roof} size={0.8 * roof} />
       ) : (
-        <Text y={-0.4 * roof} text={id === you ? `${id} (you)` : id} size={isWide ? 18 : 14} />
+        <Text y={-0.4 * roof} text={id} size={isWide ? 18 : 14} />
       )}
       {bank.isPrimary && <Crown y={-roof - 2} size={0.7 * roof} />}
       {isDown && <Mark kind="cross" y={height / 2} size={40} />}
+      {isShut && <Secret y={height / 2} size={0.4 * height} />}
       {!isShut && !isDown && (
         <g>
           {isForChild ? (
@@ -208,7 +208,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
                       ? request === "read" && number
                         ? `read${number}`
                         : ticket
-                      : `prepare${number}`
+                      : `votes${number}`
                   }
                   tally={bank.prepares}
                   primary={proposal?.by}

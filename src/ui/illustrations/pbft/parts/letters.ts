@@ -4,7 +4,6 @@ import { hueOf, type Hue, type PictureProps, type Traveler } from "../../kit/ind
 
 /** Until a letter has come this far, the wave that caused it stays in the picture. */
 const UNDER_WAY = 0.15;
-const NEXT_PHASE: Record<string, string> = { "pre-prepare": "prepare", prepare: "commit" };
 
 export const kindOf = ({ label }: Traveler): string =>
   /^[a-z]/.test(label) ? label.split(" ")[0]! : "other";
@@ -14,14 +13,14 @@ export const hueOfLetter = ({ value }: Traveler): Hue =>
 
 /** Returns the letters that can change something that the picture shows. */
 function relevant({
-  facts: { banks, detail, showsPhases },
+  facts: { banks, detail },
   messages,
 }: PictureProps<Banks>): readonly Traveler[] {
   // A backup that trusts the primary still sends its votes, but nothing depends on them.
   const isTrusting = banks.every(({ prepares }) => prepares.needs === 0);
   const ignored = isTrusting
     ? ["prepare", "commit", "ok"]
-    : detail === "logs" && !showsPhases
+    : detail === "logs"
       ? ["pre-prepare", "prepare", "commit"]
       : [];
   if (banks.every(({ commits }) => commits.needs === 0)) ignored.push("commit");
@@ -87,25 +86,4 @@ export function featured(picture: PictureProps<Banks>): readonly Traveler[] {
       wave.some((other) => isLike(one, other)),
   );
   return onePerDirection([...ended, ...wave]);
-}
-
-/** Returns the one letter that a role-play's decision is about, or the votes that the learner sent in response. */
-export function seenBy(
-  viewer: string,
-  { facts, messages, deciding }: PictureProps<Banks>,
-): readonly Traveler[] {
-  const all = messages.filter(
-    ({ label, from }) => /#1\b/.test(label) && !facts.clients.includes(from),
-  );
-  const flying = all.filter(({ fate }) => fate === "flying");
-  const read = all.find(({ to, fate }) => to === viewer && fate === "arrived");
-  if (deciding !== null || !read)
-    return flying
-      .filter(({ to }) => to === viewer)
-      .toSorted((a, b) => b.progress - a.progress)
-      .slice(0, 1);
-  const votes = flying.filter(
-    (one) => one.from === viewer && kindOf(one) === NEXT_PHASE[kindOf(read)],
-  );
-  return votes.length > 0 ? votes : [read];
 }
