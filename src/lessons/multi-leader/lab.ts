@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Each house has a calendar with the family’s next trip and a wish for later. Anyone can change theirs and mail postcards. Sometimes the postcards cross in the mail.",
     student:
-      "In [multi-leader replication](term:multi-leader), every leader accepts writes and forwards them later. Writes are fast, but two leaders can change the same row concurrently.",
+      "In [multi-leader replication](term:multi-leader), every leader accepts writes and forwards them later. Two leaders can change the same row concurrently. The rows here are the trip and a wish for later.",
   },
   picture: "busy-ocean",
   mainSetting: { parameter: "resolution" },

@@ -214,7 +214,7 @@ export const scenario = lesson({
   }),
   recovery: 20 * SECOND,
   violations: {
-    "no-write-lost": ["A write was silently lost", "Someone’s pick got thrown away!"],
+    "no-write-lost": ["A leader silently dropped a write", "Someone’s pick got thrown away!"],
     eventual: ["The copies didn’t converge in time", "The copies didn’t match!"],
   },
   counterexamples,

@@ -94,12 +94,12 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     .map((one) => ({ ...one, value: one.value ?? /^write (\w+)$/.exec(one.label)?.[1] }));
   const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
-  // On a wide picture, a write on its way to the island is a postcard instead of a label.
-  const islandMail = isWide ? news.filter(({ fate }) => fate !== "flying") : news;
+  const canCutIsland = actionOn({ type: "link", from: "n1", to: "n3" }) !== null;
+  // A write on its way to the island is a postcard instead of a label, if it has room and covers no scissors.
+  const hasIslandCards = isWide && !canCutIsland;
+  const islandMail = hasIslandCards ? news.filter(({ fate }) => fate !== "flying") : news;
   // On a phone, the island's comparison covers its cables, so it waits until they can't be clicked.
-  const hasIslandVerdict =
-    (sites[2]?.got.length ?? 0) > 1 &&
-    (isWide || actionOn({ type: "link", from: "n1", to: "n3" }) === null);
+  const hasIslandVerdict = (sites[2]?.got.length ?? 0) > 1 && (isWide || !canCutIsland);
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
   const knowledge =
     isWide && you === null && !isCrossing && !isForChild && !hasIsland ? knowledgeOf(facts) : null;
@@ -286,9 +286,11 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                 <Ticket flight={flight} />
               </At>
             )}
-            <At x={mirror(side, site)[0]} y={base + gap + 38}>
-              <Winder id={leader} isWide={isWide} />
-            </At>
+            {(rule === "timestamps" || isPlanning) && (
+              <At x={mirror(side, site)[0]} y={base + gap + 38}>
+                <Winder id={leader} isWide={isWide} />
+              </At>
+            )}
           </g>
         );
       })}
@@ -349,7 +351,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           <Verdict site={featured} rule={rule} isRoomy={isWide} />
         </At>
       )}
-      {isWide &&
+      {hasIslandCards &&
         flying.map(({ id, from, to, label, progress }) => {
           const card = to === "n3" ? cardOf(label, from) : undefined;
           const [x, y] = mirror(from === "n1" ? 0 : 1, along(...ISLAND_ROUTE, progress));

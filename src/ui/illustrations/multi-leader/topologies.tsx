@@ -24,12 +24,12 @@ import { blocksAll, canBlock, LEADERS, relay, TOPOLOGIES } from "./parts/relay.t
 const HUES = ["indigo", "purple", "orange", "cyan"] as const;
 /** Each leader's place, as fractions of the picture's size. A star has its hub in the middle. */
 const DIAMOND: readonly Point[] = [
-  [0.14, 0.47],
-  [0.5, 0.2],
-  [0.82, 0.47],
+  [0.14, 0.5],
+  [0.5, 0.28],
+  [0.82, 0.5],
   [0.5, 0.7],
 ];
-const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.24], [0.47, 0.47], [0.82, 0.68]];
+const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.3], [0.47, 0.5], [0.82, 0.7]];
 
 /** A move is the leader to crash, or a claim that no crash works. */
 type Move = number | "impossible" | null;
@@ -37,8 +37,10 @@ type Move = number | "impossible" | null;
 function verdictOf(move: Move, isWon: boolean, stranded: readonly number[]): string {
   if (move === null) return "Crash one leader so that no one else gets Oslo.";
   if (move === "impossible")
-    return isWon ? "Right! West has its own link to everyone." : "It can! Who relays West’s write?";
-  if (isWon) return `Blocked! Everything went through ${LEADERS[move]}.`;
+    return isWon
+      ? "Right! The price is more links, and\nwrites can overtake each other."
+      : "It can! Who relays West’s write?";
+  if (isWon) return `Blocked! ${LEADERS[move]} is a single point of failure.`;
   const lucky = LEADERS.filter((_, i) => i > 0 && i !== move && !stranded.includes(i));
   return `Oslo still reaches ${lucky.join(" and ")}.`;
 }
@@ -63,15 +65,15 @@ function Picture({ width, height }: PictureProps<object>) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
-      <Text x={14} y={size + 2} anchor="start" text={`Round ${round + 1} of 3`} size={size} />
       <Text
         x={14}
-        y={2.7 * size}
+        y={1.25 * size}
         anchor="start"
-        text={topology.name}
-        size={1.55 * size}
+        text={`${topology.name} (round ${round + 1} of 3)`}
+        size={1.3 * size}
         weight={800}
       />
+      <Text x={14} y={2.7 * size} anchor="start" text={topology.definition} size={size} />
       <ExampleTag x={width - 8} y={17} anchor="end" size={13} />
       {topology.links.map((link) => {
         const [from, to] = link;
@@ -100,8 +102,8 @@ function Picture({ width, height }: PictureProps<object>) {
       })}
       {topology.name === "Ring" && crashed === null && (
         <Chip
-          x={(width > 500 ? 0.26 : 0.185) * width}
-          y={0.235 * height}
+          x={(width > 500 ? 0.25 : 0.185) * width}
+          y={0.27 * height}
           text={"West has seen it,\nso it stops here"}
           size={width > 500 ? 15 : 13}
         />
@@ -130,7 +132,7 @@ function Picture({ width, height }: PictureProps<object>) {
               </Pressable>
             )}
             <Person
-              {...(i === 0 ? { id: "c1" } : { look: i + 1 })}
+              {...(i === 0 ? { id: "c1" } : name === "East" ? { id: "c2" } : { look: i + 1 })}
               x={i === 0 ? -26 : 26}
               y={38}
               size={30}
@@ -150,7 +152,7 @@ function Picture({ width, height }: PictureProps<object>) {
       <g aria-live="polite">
         <Chip
           x={width / 2}
-          y={height - 1.5 * size}
+          y={height - (isSolved ? 1.7 : 1.5) * size}
           text={verdictOf(move, isWon, stranded)}
           hue={move === null ? "ink" : isWon ? "good" : "warning"}
           look="solid"

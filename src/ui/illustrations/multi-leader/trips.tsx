@@ -14,7 +14,6 @@ import {
   SURFACE,
   Text,
   tint,
-  useEnvironment,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -24,32 +23,6 @@ const COLUMNS = 10;
 const SECOND = 1e6;
 /** How long a trip stays red after its conflict. */
 const AFTERGLOW = 5 * SECOND;
-
-/** The distance between two dots in the row of writes. */
-const DOT = 6.6;
-
-/** Draws a dot for each write in one second, in a row that the learner can lengthen. Faint dots show how far it can go. */
-function Writes({ facts: { leaders, load } }: { readonly facts: Trips }) {
-  const most = useEnvironment().dialFor("set load")?.stops.at(-1);
-  if (!most) return null;
-  const count = Math.round(leaders * load);
-  return (
-    <>
-      <Panel x={-8} y={-13} width={362} height={26} />
-      {Array.from({ length: Math.round(leaders * most) }, (_, i) => (
-        <circle
-          key={i}
-          cx={DOT * i}
-          r={3}
-          opacity={i < count ? 1 : 0.25}
-          style={{ fill: color("blue") }}
-        />
-      ))}
-      <Text x={348} anchor="end" text={`Writes per leader: ${load}`} size={13} weight={500} />
-      <Handle setting="set load" at={(rate) => [DOT * leaders * rate + 6, 0]} isBare />
-    </>
-  );
-}
 
 /** Draws a small building for each leader, in an area of 250 by 63 units. */
 function Skyline({ leaders }: { readonly leaders: number }) {
@@ -156,15 +129,9 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
       <Panel {...panel} />
       <Handle
         setting="set rows"
-        at={(rows) => [
-          left + (cell * COLUMNS) / 2,
-          top + (cell * rows) / COLUMNS + (isWide ? 0 : 8),
-        ]}
+        at={(rows) => [left + 0.75 * cell * COLUMNS, top + (cell * rows) / COLUMNS + 14]}
         isBare
       />
-      <At x={isWide ? width - 374 : 12} y={isWide ? height - 28 : 14}>
-        <Writes facts={facts} />
-      </At>
       <At x={panel.x + panel.width / 2} y={top}>
         <Text
           y={0.4 * step}

@@ -21,6 +21,7 @@ export const EMBLEMS: Readonly<Record<string, string>> = {
   Oslo: "snow-capped-mountain",
   Rome: "classical-building",
   Paris: "tokyo-tower",
+  Lima: "sun",
   Fiji: "beach-with-umbrella",
   nuts: "peanuts",
   tea: "hot-beverage",
@@ -126,7 +127,7 @@ interface CardProps {
 /** Draws a write, 56 by 74 units. */
 export function Card({ card, rule, isLab }: CardProps) {
   const { value } = card;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   if (rule === "merge" && !isLab)
     return (
       <>
@@ -139,7 +140,8 @@ export function Card({ card, rule, isLab }: CardProps) {
       </>
     );
   const hue = hueOf(value);
-  const hasStamp = isLab || rule === "vectors" || rule === "timestamps";
+  const hasVector = rule === "vectors" || (rule === "home" && isChallenge);
+  const hasStamp = isLab || hasVector || rule === "timestamps";
   return (
     <>
       <rect
@@ -174,7 +176,7 @@ export function Card({ card, rule, isLab }: CardProps) {
             <Text text={`(${card.by})`} size={13} hue="gray" />
           </Explained>
         )}
-        {!isLab && rule === "vectors" && <Counters vector={card.vector} />}
+        {!isLab && hasVector && <Counters vector={card.vector} />}
         {rule === "timestamps" && (
           <Explained as="Timestamp: the clock’s time when a leader accepted this write">
             <Text

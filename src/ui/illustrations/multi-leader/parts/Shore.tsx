@@ -119,7 +119,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
             opacity={isDown ? 0.55 : 1}
           >
             {isList ? (
-              <Chip text={`${card.value}, ${card.by}`} width={112} hue={hueOf(card.value)} />
+              <Chip text={`${card.value} (${card.by})`} width={112} hue={hueOf(card.value)} />
             ) : (
               <Card card={card} rule={rule} isLab={isLab} />
             )}
@@ -170,8 +170,8 @@ const STAMPS = {
 
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
   contested: "Undecided: this write is one of two siblings, so someone has to choose",
-  replaced: "Replaced: the leader knew about this write, so the app can warn its owner",
-  lost: "Lost: this write was dropped, and no one will warn its owner",
+  replaced: "Rebook: the next write’s leader had seen this one, so the app can warn the buyer",
+  lost: "Wasted: the buyer’s own leader dropped this write, with no warning",
 };
 
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */

@@ -4,6 +4,7 @@ type Edge = readonly [from: number, to: number];
 
 export interface Topology {
   readonly name: string;
+  readonly definition: string;
   /** The one-way links. A two-way link is listed in both directions. */
   readonly links: readonly Edge[];
 }
@@ -14,9 +15,17 @@ const PAIRS = ALL.flatMap((a) => ALL.filter((b) => b !== a).map((b): Edge => [a,
 const HUB = 2;
 
 export const TOPOLOGIES: readonly Topology[] = [
-  { name: "Ring", links: ALL.map((i) => [i, (i + 3) % 4]) },
-  { name: "Star", links: PAIRS.filter((pair) => pair.includes(HUB)) },
-  { name: "All-to-all", links: PAIRS },
+  {
+    name: "Ring",
+    definition: "Each leader relays writes to the next one.",
+    links: ALL.map((i) => [i, (i + 3) % 4]),
+  },
+  {
+    name: "Star",
+    definition: "One leader, the hub, relays every write.",
+    links: PAIRS.filter((pair) => pair.includes(HUB)),
+  },
+  { name: "All-to-all", definition: "Each leader sends directly to all the others.", links: PAIRS },
 ];
 
 /** Returns the links that deliver the write, and the running leaders that never get it. */
