@@ -81,3 +81,19 @@ test("in the lab, a shop that gives up is missing from the commit", () => {
     shops: [{ isMissing: false }, { isMissing: true }, { isMissing: true }],
   });
 });
+
+test("the canvas names the transactions when the coordinator and a shop show different ones", () => {
+  const script = [
+    "set workload off; latency all 100ms",
+    "at 1s client c1 book mon; at 1.05s client c2 book mon; at 1.32s crash tm",
+  ];
+  const { world } = play(scenario, script.join("; "), 2);
+  const [coordinator, hall] = [world.node("tm"), world.node("p1")];
+  expect(scenario.renderers["coordinator"]!.down(coordinator.disk)).toMatchObject({
+    rows: [{ text: "T1: started" }, { text: "T1: commit" }],
+  });
+  expect(scenario.renderers["participant"]!.view(hall.state, hall.spec)).toMatchObject({
+    caption: "transaction T2",
+    photos: [{ label: "aborted" }],
+  });
+});

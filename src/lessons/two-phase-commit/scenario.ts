@@ -184,7 +184,6 @@ export const scenario = lesson({
     ...childNames,
     "decision?": "is it on?",
     "decision? ↑": "is it on? ↑",
-    "a missing yes is ignored": "Penny doesn’t wait for every shop",
     "after a timeout": "instead of waiting",
     "locks held": "locks closed",
     "wait when prepared": "keep your promise",

@@ -26,7 +26,10 @@ function withPicture<V extends Pick<NodeView, "rows">>(view: V, id = ""): V {
     pending: value !== INKS.commit && value !== INKS.abort,
     subject: value === INKS.abort ? "cross" : (SUBJECTS[id] ?? "balloons"),
   };
+  // The coordinator may be showing an earlier transaction.
+  const [tx] = title.split(",");
   return {
+    ...(tx !== "T1" && { caption: `transaction ${tx}` }),
     ...(photo.pending && text in SHORT_LABELS && { caption: text }),
     ...view,
     rows: [],

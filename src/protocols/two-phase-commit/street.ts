@@ -169,7 +169,7 @@ export function withCrashes(id: string, draw: (world: World) => Illustration<Str
 
 /** The street's title for each rule that a run can break. */
 const BROKEN_RULES = {
-  unanimity: "Broken rule: a missing yes is ignored",
+  unanimity: "Booking the party without every shop’s yes",
   "log-before-vote": "Broken rule: shops don’t log their votes",
   "log-before-decide": "Broken rule: the decision isn’t logged first",
   "wait-when-prepared": "Broken rule: shops give up after a timeout",

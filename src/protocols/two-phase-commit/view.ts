@@ -140,9 +140,11 @@ function coordinatorRows(
   if (!record) return [];
   const { tx, decision, logged = true } = record;
   const title = `T${tx}, ${describeWork(record)}`;
-  const start = { value: INKS.undecided, text: "started", title };
+  // The participants may be showing another transaction, if there is one.
+  const prefix = records.length > 1 ? `T${tx}: ` : "";
+  const start = { value: INKS.undecided, text: `${prefix}started`, title };
   if (decision === null) return [start];
-  return [start, { value: INKS[decision], text: decision, pending: !logged, title }];
+  return [start, { value: INKS[decision], text: prefix + decision, pending: !logged, title }];
 }
 
 function captionOf({ tx, yes }: Transaction, participants: number): string {

@@ -80,6 +80,8 @@ function Picture({ width, height }: PictureProps<null>) {
     set(count);
     setTested(false);
   };
+  const retry = crash?.ending === "committed" ? "Try other sizes" : "Try again";
+  const action = isTested ? retry : "Try the worst crash";
   const leader = crash?.victim === 0 ? 2 : 0;
   const storyY = level + DESK_HEIGHT + (isNarrow ? 27 : 39);
   const recordOf = (machine: number) => {
@@ -164,12 +166,12 @@ function Picture({ width, height }: PictureProps<null>) {
       {!isNarrow && <ExampleTag x={width - 10} y={road} anchor="end" size={13} />}
       <At x={isNarrow ? width - 104 : width / 2} y={road}>
         <Button
-          label={isTested ? "Try again" : "Try the worst crash"}
+          label={action}
           width={12 * font}
           height={2.4 * font + 4}
           onPress={() => setTested(!isTested)}
         >
-          <Text text={isTested ? "Try again" : "Try the worst crash"} size={font + 1} />
+          <Text text={action} size={font + 1} />
         </Button>
       </At>
       <Thumb

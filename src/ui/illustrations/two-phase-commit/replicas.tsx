@@ -7,7 +7,7 @@ import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
 /** The first two machines logged the decision, and the last two are read during the takeover. */
 const MAJORITIES = [
   { text: "These two\nlogged it", short: "2 logged it", hue: "good" },
-  { text: "Standby 1\nreads these", short: "2 logs read", hue: "purple" },
+  { text: "Standby 2\nreads these", short: "2 logs read", hue: "purple" },
 ] as const;
 
 function Picture({ width, height }: PictureProps<null>) {
@@ -53,16 +53,16 @@ function Picture({ width, height }: PictureProps<null>) {
             layout={layout}
             record={i < 2 ? "commit" : "started"}
             isDown={i === 0}
-            isLeader={i === 1}
+            isLeader={i === 2}
           />
           <Arrow
-            from={[columns[1]! + 30 * (i - 1), level + DESK_HEIGHT]}
+            from={[columns[2]! + (0.08 * i - 0.48) * deskWidth, level + DESK_HEIGHT]}
             to={[x, roof - 8]}
             gap={4}
             hue="good"
             width={3.5}
             label="commit"
-            labelAt={0.55}
+            labelAt={i === 0 ? 0.8 : 0.6}
           />
           <PosedShop
             index={i}
@@ -85,6 +85,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Two of three machines have “commit” in their logs. The first has crashed, so the second tells the participants.",
+    "Two of three machines have “commit” in their logs. The first has crashed, so a standby tells the participants.",
   Picture,
 } satisfies Drawing<null>;

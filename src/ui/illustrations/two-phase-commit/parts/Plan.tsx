@@ -10,7 +10,7 @@ const RESTARTS = [
   { band: 1.6, coordinator: 3 },
   { band: 3, coordinator: 1.6 },
 ];
-const CUTS: readonly string[][] = [[], ["tm-p2"], ["tm-p2", "tm-p3"], ["tm-p1", "tm-p2", "tm-p3"]];
+const CUTS: readonly string[][] = [[], ["tm-p2"], ["tm-p3"], ["tm-p2", "tm-p3"]];
 
 export function Plan(props: PictureProps<Street>) {
   const { isPlanning, plan, isCut } = useEnvironment();
@@ -26,14 +26,14 @@ export function Plan(props: PictureProps<Street>) {
       {wiresOf(props)
         .filter(({ a, b }) => CUTS[cuts]!.includes(`${a}-${b}`) && !isCut(a, b))
         .map(({ b, from, to }) => {
-          const [x, y] = along(from, to, 0.85);
+          const [x, y] = along(from, to, 0.5);
           return <Emblem key={b} name="scissors" x={x} y={y} size={isNarrow ? 22 : 32} />;
         })}
       {!isNarrow && props.facts.log.length === 0 && (
         <Chip
           x={props.width / 2}
           y={props.height - 16}
-          text={`Links to cut: ${cuts}`}
+          text={`Links to cut: ${CUTS[cuts]!.length}`}
           hue="blue"
           size={15}
         />

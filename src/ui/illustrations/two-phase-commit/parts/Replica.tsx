@@ -1,5 +1,5 @@
 /** One of the three machines that keep the coordinator's log. */
-import { At, Crown, EDGE, Emblem, Person, SCENERY, Text } from "../../kit/index.ts";
+import { At, Crown, EDGE, Emblem, Explained, Person, SCENERY, Text } from "../../kit/index.ts";
 import { DESK_HEIGHT, type Layout } from "./layout.ts";
 import { LogSlip } from "./Storefront.tsx";
 
@@ -30,7 +30,11 @@ export function Replica({ index, layout, record, isDown, isLeader }: ReplicaProp
       {isDown && (
         <Emblem name="collision" x={-0.7 * person} y={-0.3 * person} size={0.55 * person} />
       )}
-      {isLeader && <Crown x={0.7 * person} y={-0.2 * person} size={0.55 * person} />}
+      {isLeader && (
+        <Explained as="In charge: the machine that tells the shops">
+          <Crown x={0.7 * person} y={-0.2 * person} size={0.55 * person} />
+        </Explained>
+      )}
       <rect
         x={-deskWidth / 2}
         width={deskWidth}

@@ -22,8 +22,9 @@ import { Good, hueOfWord, Padlock } from "./Goods.tsx";
 
 const SLIP = 22;
 const STRIPES = 8;
-/** The legend's entries for the states of three-phase commit. */
+/** The legend's entries for the states that need one. */
 const MEANINGS: Partial<Record<Shop["state"], `${string}: ${string}`>> = {
+  "in doubt": "In doubt: voted yes, and the decision is overdue",
   uncertain: "Uncertain: voted yes, and doesn’t know the result of the vote",
   committable: "Committable: has a pre-commit, but no decision yet",
   abortable: "Abortable: has a pre-abort, logged with the number (#) of that attempt",
@@ -92,7 +93,7 @@ export function Countdown({ id, time, size }: CountdownProps) {
   return (
     timer && (
       <Explained
-        as="Timeout: how much longer this node will wait for a message"
+        as="Timeout: how much longer this machine will wait for a message"
         forChild="Timer: how long to wait for a call"
       >
         <Timer left={(timer.due - time) / (timer.due - timer.set || 1)} size={size} />
@@ -159,12 +160,10 @@ interface WindowProps {
   readonly isLab: boolean;
   /** Whether another shop shows a later transaction. */
   readonly isBehind?: boolean;
-  /** Leaves out the log, and the open padlock behind an outcome’s mark. */
-  readonly isPlain?: boolean;
 }
 
 /** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
-function Display({ shop, index, width, height, isLab, isBehind, isPlain }: WindowProps) {
+function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
   const { isForChild } = useEnvironment();
   const { tx, state, lock, locks, isDown, isMissing } = shop;
   const hue = isMissing ? "bad" : hueOfWord(state);
@@ -222,16 +221,21 @@ function Display({ shop, index, width, height, isLab, isBehind, isPlain }: Windo
           as={lock !== null && !meaning && "Lock: no other transaction can use this day"}
           forChild={lock !== null && "Padlock: this day is being saved"}
         >
-          {(lock !== null || !isPlain || !hasMark) && <Padlock day={lock} />}
+          {(lock !== null || !hasMark) && <Padlock day={lock} />}
         </Explained>
       </At>
       {hasMark && (
-        <Mark
-          kind={isMissing ? "cross" : "check"}
-          x={lock ? width / 2 - 14 : 0.28 * width}
-          y={lock ? 15 : Math.min(middle + 6, height - 36) + 4}
-          size={isLarge ? 34 : 19}
-        />
+        <Explained
+          as={isMissing && "Missing: the booking committed, but not at this shop"}
+          forChild={isMissing && "Missing: the party is on, but not at this shop"}
+        >
+          <Mark
+            kind={isMissing ? "cross" : "check"}
+            x={lock ? width / 2 - 14 : 0.28 * width}
+            y={lock ? 15 : Math.min(middle + 6, height - 36) + 4}
+            size={isLarge ? 34 : 19}
+          />
+        </Explained>
       )}
       {isLab && tx > 0 && (!isForChild || (isBehind && !lock)) && (
         <Chip
@@ -266,11 +270,13 @@ interface StorefrontProps extends WindowProps {
   /** Whether the learner's node can't see inside. */
   readonly isHidden: boolean;
   readonly hasCrashed?: boolean;
+  /** Leaves out the log. */
+  readonly isPlain?: boolean;
 }
 
 /** Draws a shop with the origin at the top center of its roof. */
-export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontProps) {
-  const { shop, index, width, height, isLab, isPlain } = props;
+export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: StorefrontProps) {
+  const { shop, index, width, height, isLab } = props;
   const { you, isForChild, nodeOf } = useEnvironment();
   const isLarge = height > 140;
   const roof = isLarge ? 32 : 24;
@@ -317,7 +323,7 @@ export function Storefront({ time, isHidden, hasCrashed, ...props }: StorefrontP
               style={{ fill: SCENERY.night }}
             />
             <Good index={index} x={-0.16 * width} y={pane / 2 + 10} size={0.4 * width} isFaded />
-            <Explained as="Hidden: you can’t see inside another node">
+            <Explained as="Hidden: you can’t see inside another machine">
               <Mark kind="unknown" x={0.25 * width} y={pane / 2 + 10} size={0.22 * width} />
             </Explained>
           </>
