@@ -153,7 +153,7 @@ test.describe("a move on the schedule", () => {
     await openSchedule(page);
     await expect(page.getByRole("group", { name: MOVE, exact: true })).toBeInViewport({ ratio: 1 });
     await expect(page.locator("#stage").getByRole("button", { name: /^Whose link/ })).toHaveCount(
-      3,
+      2,
     );
   });
 
