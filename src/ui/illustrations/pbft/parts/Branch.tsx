@@ -154,12 +154,11 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
       )}
       {bank.isPrimary && <Crown y={-roof - 2} size={0.7 * roof} />}
       {isDown && <Mark kind="cross" y={height / 2} size={40} />}
+      {isForChild && !isDown && <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />}
       {isShut && <Secret y={height / 2} size={0.4 * height} />}
       {!isShut && !isDown && (
         <g>
-          {isForChild ? (
-            <Chip x={-width / 2} y={-12} anchor="start" text={id} size={13} />
-          ) : (
+          {!isForChild &&
             hasViews &&
             (isLab || bank.view > 0) &&
             !isViewOnTicket &&
@@ -174,8 +173,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
                   size={13}
                 />
               </Explained>
-            )
-          )}
+            )}
           {hasViews && <ViewTimer id={id} time={time} x={width / 2 - 12} size={0.66 * roof} />}
           {node?.view.rows?.map(({ text = "", value, pending }, i, rows) => (
             <Explained
