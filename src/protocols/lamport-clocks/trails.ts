@@ -49,6 +49,8 @@ interface Topic {
   readonly hidesArrows?: true;
   /** Whether the learner can pick an event to see its past and its future. */
   readonly isPickable?: true;
+  /** The only person who can act in an exercise. By default, anyone can. */
+  readonly actor?: NodeId;
   /** An exercise asks for an event like this one. */
   readonly target?: Pick<Stone, "node" | "stamp" | "time"> & { readonly isReceive: boolean };
 }
@@ -193,6 +195,7 @@ export const trailPictures = [
   trails("eight", "Can p get an 8?", 2, {
     labels: "stamps",
     tracesPath: true,
+    actor: "r",
     target: { node: "p", stamp: 8, isReceive: true, time: 1_900_000 },
   }),
 ];

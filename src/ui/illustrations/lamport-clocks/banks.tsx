@@ -27,6 +27,7 @@ import { Friend } from "./parts/Friend.tsx";
 import { Piggy, Receipt, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 import { MAX_HEARD, SortedQueue } from "./parts/SortedQueue.tsx";
+import { Counter } from "./parts/Timepieces.tsx";
 
 type Props = PictureProps<Banks>;
 
@@ -135,8 +136,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
   // A crack means that the copies diverged, so missing the final challenge's target together doesn't count.
   const isAgreed = isChallenge && props.facts.banks.every((one) => one.balance === bank.balance);
-  const complaint =
-    error === 0 ? "Out of order!" : `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`;
+  // Until the updates have stamps, no order is the correct one.
+  const amount = hasStamps
+    ? `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`
+    : `${error < 0 ? "Only " : ""}${bank.balance}?`;
+  const complaint = error === 0 ? "Out of order!" : amount;
   // A bubble has room only while no updates are flying overhead.
   const hasBubble =
     isWrong &&
@@ -197,6 +201,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
+      {queue && you === null && !isDown && !isForChild && (
+        <At x={isLarge ? -76 : -45} y={counter - 86 * piggy} scale={isLarge ? 0.8 : 0.55}>
+          <Counter text={String(bank.clock)} hue={hueFor(id)} />
+        </At>
+      )}
       {!queue && (
         <At y={counter + 16}>
           <Receipt bank={bank} hasStamps={hasStamps} isLab={isLab} isLarge={isLarge} />
@@ -270,8 +279,9 @@ function Mail(props: Props) {
           </Token>
         ) : queue && !operation && you === null ? (
           <Chip
-            y={isLarge ? -5 : 2}
-            text={isLarge ? `next: ack ${ts}` : "next: ack"}
+            x={isLarge ? 14 * tip : 0}
+            y={isLarge ? -10 : 2}
+            text={isLarge ? `then ack ${ts}` : `ack ${ts}`}
             hue={hueFor(from)}
             look="open"
             size={isLarge ? 15 : 13}

@@ -89,12 +89,12 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
           const hue = hueFor(from);
           return (
             length > 2 && (
-              <Explained key={id + from} as="Held: how long an update waits before it’s applied">
+              <Explained key={id + from} as="Waiting: the update is queued until the acks arrive">
                 <rect
                   x={x}
-                  y={y - 9 + 9 * i}
+                  y={y - 14 + 14 * i}
                   width={length}
-                  height={9}
+                  height={14}
                   rx={4}
                   style={{ fill: tint(hue, 0.45), stroke: color(hue) }}
                 />
@@ -130,7 +130,7 @@ function Picture({ facts, width, height, time }: PictureProps<Race>) {
             <Chip
               x={x - 14}
               anchor="start"
-              y={y + (from === first ? -27 : 28)}
+              y={y + (from === first ? -29 : 31)}
               text={
                 isSorted && own && !isForChild ? `${operation} (${own.ts}, ${from})` : operation
               }

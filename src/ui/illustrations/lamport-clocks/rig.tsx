@@ -11,6 +11,7 @@ import {
   Text,
   type Drawing,
   type PictureProps,
+  type Point,
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
@@ -25,6 +26,7 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
   const [size, font] = width > 500 ? [96, 20] : [58, 13];
   const error = line.at(-1)!.balance - target;
   const xOf = (place: number) => (width * (2 * place + 1)) / 6;
+  const stopOf = (ts: number): Point => [0.14 * width * (ts - 2), 0.1 * height];
   const counter = 0.76 * height;
   return (
     <>
@@ -89,8 +91,13 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
               [chosen[id], (ts) => setChosen((before) => ({ ...before, [id]: ts }))],
               (ts) => `stamp ${ts}`,
             )}
-            at={(ts) => [0.14 * width * (ts - 2), 0.1 * height]}
+            at={stopOf}
           />
+          {stamps
+            .filter((ts) => ts !== chosen[id])
+            .map((ts) => (
+              <Chip key={ts} x={stopOf(ts)[0]} y={stopOf(ts)[1]} text={String(ts)} size={13} />
+            ))}
         </At>
       ))}
       <Cheer when={error === 0} />

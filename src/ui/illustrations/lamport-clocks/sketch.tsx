@@ -7,6 +7,7 @@ import {
   EDGE,
   Envelope,
   ExampleTag,
+  Explained,
   SCENERY,
   shade,
   SURFACE,
@@ -40,11 +41,12 @@ const EMPTY_PARK: TrailProps["facts"] = {
 };
 
 /** Says what the diagram shows, or else how its latest event got its timestamp. */
-function statusOf(stones: readonly SketchedStone[], left: number): string {
+function statusOf(stones: readonly SketchedStone[], left: number, isDone: boolean): string {
   const { goal } = targetsIn(stones);
   const last = stones.at(-1);
-  if (goal === "path") return "r’s 2 happened before p’s 4.";
-  if (goal === "concurrent") return "r’s 2 and p’s 4 are concurrent.";
+  const next = isDone ? "" : "\nClear it, and draw the other one.";
+  if (goal === "path") return `r’s 2 happened before p’s 4.${next}`;
+  if (goal === "concurrent") return `r’s 2 and p’s 4 are concurrent.${next}`;
   if (!last) return "Drag from a + to another trail.";
   if (left === 0) return "No moves left. Undo, and try another way.";
   const own = stones[last.previous ?? -1]?.stamp ?? 0;
@@ -82,7 +84,8 @@ function Picture(props: PictureProps<null>) {
   // A drag over another trail already shows its stones and their numbers.
   const stones = stonesOf(drag?.to ? [...moves, drag] : moves);
   const points = stones.map(({ node, move, send }) => placeOf(node, move, send !== null));
-  const { low, high, path } = targetsIn(stones);
+  const { low, high, path, goal: reached } = targetsIn(stones);
+  const isDone = found.length === Object.keys(GOALS).length;
   const last = moves.at(-1);
 
   function play(next: readonly Move[]): void {
@@ -173,6 +176,7 @@ function Picture(props: PictureProps<null>) {
           })}
         {/* Without a drag, a message takes two steps: add its send event, and then pick a recipient. */}
         {last?.to === null &&
+          reached === null &&
           PEOPLE.filter((id) => id !== last.from).map((to) => {
             const [x, y] = placeOf(to, moves.length - 1, true);
             return (
@@ -184,7 +188,9 @@ function Picture(props: PictureProps<null>) {
                 <At x={x} y={y}>
                   <circle r={radius + 6} fill="transparent" />
                   <Ring radius={radius} />
-                  <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
+                  <Explained as="Send here: turns your latest event into a message to this person">
+                    <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
+                  </Explained>
                 </At>
               </Pressable>
             );
@@ -226,7 +232,7 @@ function Picture(props: PictureProps<null>) {
             x={12}
             anchor="start"
             max={width - 2 * button - 36}
-            text={statusOf(stones, drag?.to ? movesLeft - 1 : movesLeft)}
+            text={statusOf(stones, drag?.to ? movesLeft - 1 : movesLeft, isDone)}
             size={font}
           />
           {moves.length > 0 &&
@@ -244,7 +250,7 @@ function Picture(props: PictureProps<null>) {
             ))}
         </At>
       </At>
-      <Cheer when={found.length === Object.keys(GOALS).length} />
+      <Cheer when={isDone} />
     </>
   );
 }

@@ -9,6 +9,7 @@ import {
   EDGE,
   Emblem,
   Explained,
+  Mark,
   shade,
   SHADOW,
   SURFACE,
@@ -51,30 +52,31 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
   const isUpset =
     own.some((stone) => isTooLow(stone, facts) || isOffTarget(stone, facts)) ||
     (isLeaked && id === facts.people[0]!.id);
+  const isPleased = knows || facts.stones.some((stone) => isOnTarget(stone, facts));
+  const friend = (
+    <Friend
+      id={id}
+      x={x}
+      y={-10}
+      size={size}
+      mood={isUpset ? "sad" : isPleased ? "happy" : "neutral"}
+    />
+  );
   return (
     <At y={yOf(id)}>
-      <Clickable
-        subject={{ type: "node", id }}
-        x={x - size / 2}
-        y={-size / 2 - 12}
-        width={size}
-        height={size + 4}
-      >
-        <Friend
-          id={id}
-          x={x}
-          y={-10}
-          size={size}
-
-          mood={
-            isUpset
-              ? "sad"
-              : knows || facts.stones.some((stone) => isOnTarget(stone, facts))
-                ? "happy"
-                : "neutral"
-          }
-        />
-      </Clickable>
+      {(facts.actor ?? id) === id ? (
+        <Clickable
+          subject={{ type: "node", id }}
+          x={x - size / 2}
+          y={-size / 2 - 12}
+          width={size}
+          height={size + 4}
+        >
+          {friend}
+        </Clickable>
+      ) : (
+        friend
+      )}
       <Chip x={x} y={size / 2} text={you === id ? "You" : id} hue={hue} look="solid" size={13} />
       <At x={beside} scale={isLarge ? 1 : 0.66}>
         {facts.labels === "clocks" && (
@@ -92,6 +94,15 @@ function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number])
         )}
         {knows && <Emblem name="birthday-cake" size={44} />}
       </At>
+      {facts.labels === "clocks" && (
+        <Text
+          x={beside + 2}
+          y={isLarge ? 40 : -27}
+          text={formatReading(time + offset, isForChild)}
+          hue={hue}
+          size={isLarge ? 18 : 13}
+        />
+      )}
       {facts.labels === "clocks" && (
         <Chip
           x={beside - (isLarge ? 14 : 24)}
@@ -208,7 +219,7 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
       {remark && <Chip x={shift} y={side * (radius + 18)} text={remark} hue={hue} size={font} />}
       {note && (
         <Chip
-          y={side * (radius + 15)}
+          y={side * (radius + (isLarge && labels === "clocks" ? 24 : 15))}
           text={note}
           look={labels === "clocks" ? "solid" : "soft"}
           hue={hue}
@@ -232,15 +243,22 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
 
 function Picture(props: TrailProps) {
   const { facts, width, height } = props;
-  const { people, ground, radius, pointOf } = layOutTrails(props);
+  const { people, ground, radius, pointOf, isLarge } = layOutTrails(props);
   const { isForChild } = useEnvironment();
-  const [chosen, setChosen] = useState(Infinity);
+  const [picks, setPicks] = useState<readonly number[]>([]);
+  const chosen = picks.at(-1) ?? Infinity;
+  const pick = (index: number) => setPicks((all) => [...all.filter((i) => i !== index), index]);
   const posts = facts.hidesArrows && !isForChild ? [] : facts.posts;
   const latest = facts.stones.length - 1;
   // The comparison waits for the local event that it's about, unless the learner picks a stone first.
   const isReady = chosen <= latest || facts.stones[latest]?.send === null;
   const picked = facts.isPickable && isReady ? Math.min(chosen, latest) : null;
   const focus = facts.tracesPath && !facts.target ? (facts.path.at(-1) ?? null) : picked;
+  // The learner is looking for the events that aren't concurrent with any other.
+  const ordered = [...facts.stones.keys()].filter(
+    (i) => picked !== null && relativesOf(facts.stones, i).concurrent.length === 0,
+  );
+  const found = ordered.filter((i) => picks.includes(i));
   return (
     <>
       <Park {...props} />
@@ -277,8 +295,23 @@ function Picture(props: TrailProps) {
         <Message key={post.id} post={post} {...props} />
       ))}
       {facts.stones.map((_, i) => (
-        <SteppingStone key={i} index={i} focus={focus} pick={setChosen} {...props} />
+        <SteppingStone key={i} index={i} focus={focus} pick={pick} {...props} />
       ))}
+      {found.map((i) => (
+        <At key={i} x={pointOf(i)[0] + 0.8 * radius} y={pointOf(i)[1] - 0.9 * radius}>
+          <Mark kind="check" size={radius} />
+        </At>
+      ))}
+      {found.length > 0 && (
+        <Chip
+          x={0.63 * width}
+          y={pointOf(0)[1]}
+          text={`Found ${found.length} of ${ordered.length}`}
+          hue="good"
+          look={found.length === ordered.length ? "solid" : "soft"}
+          size={isLarge ? 19 : 13}
+        />
+      )}
       <At x={width / 2} y={(ground + height) / 2}>
         <Signpost picked={picked} {...props} />
       </At>

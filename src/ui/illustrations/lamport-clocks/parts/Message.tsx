@@ -5,6 +5,7 @@ import {
   Arrow,
   At,
   Chip,
+  Clickable,
   color,
   Emblem,
   Envelope,
@@ -101,8 +102,7 @@ export function Message({ post, ...props }: TrailProps & { readonly post: Post }
   // A lost message ends near its sender, so that it doesn't seem to reach someone else's trail.
   const reach = post.lostAt === null ? share : 0.33;
   const tip: Point = [Math.max(from[0] + 8, xAt(now)), from[1] + reach * (yOf(post.to) - from[1])];
-  const hue = labels === "secret" && !sent.knowsSecret ? "gray" : hueFor(sent.node);
-  const isSecret = labels === "secret" && sent.knowsSecret;
+  const hue = hueFor(sent.node);
   if (receive >= 0) {
     const [x, y] = along(from, pointOf(receive), 0.5);
     // The middle of a crossing arrow is on the middle trail, where a stone could cover its stamp.
@@ -135,7 +135,15 @@ export function Message({ post, ...props }: TrailProps & { readonly post: Post }
       {post.lostAt === null && (
         <At x={tip[0]} y={tip[1]}>
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
-          {isSecret && <Emblem name="birthday-cake" size={26} />}
+          {labels === "secret" && (
+            <Clickable
+              subject={{ type: "message", id: post.id }}
+              x={-28}
+              y={-24}
+              width={56}
+              height={48}
+            />
+          )}
           {stamp && isOut && (
             <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
           )}

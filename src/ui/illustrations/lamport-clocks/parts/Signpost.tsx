@@ -1,16 +1,5 @@
 /** The strip under the trails, which spells out what the picture is about. */
-import {
-  At,
-  Chip,
-  Clickable,
-  color,
-  Envelope,
-  Mark,
-  shade,
-  SURFACE,
-  Text,
-  useEnvironment,
-} from "../../kit/index.ts";
+import { At, Chip, Envelope, shade, SURFACE, Text, useEnvironment } from "../../kit/index.ts";
 import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 import { relativesOf } from "./relatives.ts";
@@ -50,42 +39,6 @@ function SortedByClock(props: TrailProps) {
   );
 }
 
-/** Draws each of the three links as a wire between two people, which the learner can cut. */
-function Links({ facts: { people }, width }: TrailProps) {
-  const { isCutEitherWay } = useEnvironment();
-  const isWide = width > 500;
-  const [reach, end] = isWide ? [0.15 * width, 42] : [0.155 * width, 38];
-  return people.map(({ id }, i) => {
-    const [from, to] = [id, people[(i + 1) % people.length]!.id].toSorted() as [string, string];
-    const isCut = isCutEitherWay(from, to);
-    return (
-      <At key={id} x={0.325 * width * (i - 1)}>
-        <path
-          d={`M${-end} 0 H${end}`}
-          strokeWidth={3}
-          strokeDasharray={isCut ? "3 7" : undefined}
-          style={{ stroke: color(isCut ? "bad" : "gray") }}
-        />
-        <Clickable
-          subject={{ type: "link", from, to }}
-          x={-reach}
-          y={-21}
-          width={2 * reach}
-          height={42}
-        >
-          {[from, to].map((person, k) => (
-            <At key={person} x={k === 0 ? -end : end}>
-              <Face id={person} mood="neutral" size={28} />
-              {isWide && <Text x={k === 0 ? -39 : 39} text={person} hue={hueFor(person)} />}
-            </At>
-          ))}
-          {isCut && <Mark kind="cross" />}
-        </Clickable>
-      </At>
-    );
-  });
-}
-
 /** Returns the path, or else how the latest event of `who` (or of anyone) got its timestamp. */
 function sentenceOf(
   { facts, deciding }: TrailProps,
@@ -99,6 +52,12 @@ function sentenceOf(
     return path
       .map((i) => (labels === "stamps" ? `${stones[i]!.node}’s ${stones[i]!.stamp}` : letterOf(i)))
       .join(" → ");
+  if (labels === "secret") {
+    const knowers = facts.people.filter(
+      ({ id }, i) => i === 0 || stones.some(({ node, knowsSecret }) => node === id && knowsSecret),
+    );
+    return `Who knows: ${knowers.map(({ id }) => id).join(", ")}`;
+  }
   const last = stones.findLast(({ node }) => who === null || node === who);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;
@@ -125,7 +84,7 @@ function Relatives({ facts, width, picked }: TrailProps & { readonly picked: num
     <Text
       key={i}
       x={0.32 * width * (i - 1)}
-      text={`${title}\n${events.map(letterOf).join(", ") || "nothing"}`}
+      text={`${title}:\n${events.map(letterOf).join(", ") || "(none)"}`}
       size={width > 500 ? 19 : 14}
     />
   ));
@@ -155,7 +114,6 @@ function ReceiveRule({ facts: { stones }, send }: TrailProps & { readonly send: 
 export function Signpost({ picked, ...props }: TrailProps & { readonly picked: number | null }) {
   const { you, isForChild } = useEnvironment();
   if (props.facts.labels === "clocks") return <SortedByClock {...props} />;
-  if (props.facts.labels === "secret") return <Links {...props} />;
   if (picked !== null) return <Relatives {...props} picked={picked} />;
   const { labels, tracesPath, stones } = props.facts;
   const send = stones.at(-1)?.send ?? null;

@@ -28,7 +28,7 @@ interface SortedQueueProps {
 
 /**
  * Draws a process's updates on an axis of timestamps. Under them, each peer has a bar that reaches the timestamp of
- * their latest message. An update is safe once both bars reach it, so the next one's column is outlined.
+ * their latest message. An update is safe once both bars reach it.
  */
 export function SortedQueue({ queue: { owner, entries, peers }, width, height }: SortedQueueProps) {
   const { isForChild } = useEnvironment();
@@ -99,17 +99,6 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
           )}
         </At>
       ))}
-      {next && (
-        <rect
-          x={edgeOf(next.ts - 1)}
-          y={axis - bar}
-          width={slot}
-          height={height - axis + bar - 6}
-          rx={7}
-          strokeWidth={2.5}
-          style={{ fill: "none", stroke: color("warning") }}
-        />
-      )}
       {peers.map(({ id, ts }, i) => (
         <At key={id} y={first + (i + 1 - peers.length / 2) * pitch}>
           <Text
@@ -147,7 +136,7 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
           )}
           {ts > 0 && (
             <Explained
-              as="Latest stamp: the highest one that Quinn has from this friend"
+              as={!isLarge && "Latest stamp: the highest one that Quinn has from this friend"}
               forChild="Face: the biggest number from this friend so far"
             >
               <Face id={id} x={xOf(ts)} mood="neutral" size={0.8 * pitch} />
@@ -158,16 +147,10 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
             .map((stamp) => (
               <Explained
                 key={stamp}
-                as="Open stamp: nothing this high has come from this friend yet"
+                as="Still possible: a message with this stamp could come from this friend"
                 forChild="Still waiting: a card with this number could still come"
               >
-                <Text
-                  x={xOf(stamp)}
-                  text={slot > 70 ? "not yet" : "?"}
-                  hue={hueFor(id)}
-                  size={size}
-                  weight={800}
-                />
+                <Text x={xOf(stamp)} text="?" hue={hueFor(id)} size={size} weight={800} />
               </Explained>
             ))}
         </At>
