@@ -26,7 +26,7 @@ test("the last seat ends up empty, although Bob was refused", () => {
 test("the saga log survives the crash", () => {
   expect(factsAt("6-crash", 1.55, "trip")).toMatchObject({ agents: [{ log: "book hotel" }] });
   expect(factsAt("6-crash", 1.55, "logged-trip")).toMatchObject({
-    entries: ["flight done", "book hotel"],
+    entries: ["flight done", "hotel started"],
   });
 });
 

@@ -104,6 +104,6 @@ export const twoPhase = figureMetric("two-phase", (): Illustration<readonly Node
 export const semanticLock = figureMetric("semantic-lock", (): Illustration<null> => ({
   type: "illustration",
   name: "saga/pending",
-  title: "What if the seat said “pending”?",
+  title: "What should Flight tell Bob?",
   facts: null,
 }));

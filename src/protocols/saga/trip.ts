@@ -205,10 +205,11 @@ export const loggedTrip: VisualMetric<Entries> = {
     const saga = world.node("o1").disk["log"] as Saga | null | undefined;
     const earlier = saga?.phase === "booking" ? SERVICES.slice(0, saga.step) : [];
     const { agents, stops } = picture.facts;
+    const current = saga?.phase === "booking" ? `${SERVICES[saga.step]} started` : agents[0]!.log;
     const entries =
       saga?.phase === "completed"
         ? stops.map(({ id }) => `${id} done`)
-        : [...earlier.map((id) => `${id} done`), agents[0]!.log];
+        : [...earlier.map((id) => `${id} done`), current];
     return { ...picture, facts: { ...picture.facts, entries } };
   },
 };

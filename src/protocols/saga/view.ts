@@ -151,7 +151,9 @@ function stored({ booked = 0, trips = {} }: Partial<Stored>, step: number) {
       const isBooked = value === INKS.Booked;
       const owner = rows.length > 1 ? `${name}’s` : "a";
       const isShared = bookedFirst[1]?.answer === "Booked";
-      const label = isShared ? `${name} too` : `${isBooked ? owner : "no"} ${good}`;
+      const label = isShared
+        ? `${name} + ${bookedFirst[1]!.name}`
+        : `${isBooked ? owner : "no"} ${good}`;
       return { value, label, subject: isBooked ? subject : ("cross" as const) };
     }),
     rows: rows.slice(-1),

@@ -24,10 +24,12 @@ interface CrowdProps {
   readonly columns: number;
   readonly size: number;
   readonly emblem: string;
+  /** This word follows the count. */
+  readonly unit?: string;
 }
 
 /** Draws a pile of faces and its count, upward from the origin. */
-function Crowd({ count, columns, size, emblem }: CrowdProps) {
+function Crowd({ count, columns, size, emblem, unit }: CrowdProps) {
   const shown = Math.min(count, MAX_FACES);
   return (
     <>
@@ -42,8 +44,8 @@ function Crowd({ count, columns, size, emblem }: CrowdProps) {
       ))}
       <Text
         y={-size * Math.ceil(shown / columns) - 12}
-        text={String(count)}
-        size={18}
+        text={unit ? `${count} ${unit}` : String(count)}
+        size={unit ? 15 : 18}
         weight={800}
       />
     </>
@@ -81,7 +83,13 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
             />
           )}
           <At y={-0.6 * column}>
-            <Crowd count={refused} columns={4} size={face} emblem="pouting-face" />
+            <Crowd
+              count={refused}
+              columns={4}
+              size={face}
+              emblem="pouting-face"
+              {...(width > 500 && { unit: "refused" })}
+            />
           </At>
         </At>
       ))}

@@ -77,15 +77,10 @@ function Picture({ facts, width, height }: PictureProps<Changes>) {
                 strokeDasharray="6 5"
                 style={{ fill: SCENERY.paper, stroke: EDGE }}
               />
-              <ExampleTag x={column / 2} y={size + 6} size={size} />
+              <ExampleTag x={column / 2} y={2 * size + 15} size={13} />
             </>
           )}
-          <Text
-            x={column / 2}
-            y={hue === "bad" ? 2 * size + 15 : 1.8 * size}
-            text={title}
-            size={size}
-          />
+          <Text x={column / 2} y={hue === "bad" ? size + 6 : 1.8 * size} text={title} size={size} />
           <At x={column / 2} y={0.53 * row} scale={scale}>
             <Airliner guests={guests} />
           </At>

@@ -1,12 +1,17 @@
-/** A what-if with a semantic lock, as a comic of two panels: Bob is told to retry, and then he gets the seat. */
+/** A puzzle about a semantic lock: the learner answers Bob, and sees the result for both endings of Alice's trip. */
+import { useState } from "react";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
   ExampleTag,
   Explained,
+  Mark,
   Person,
+  SCENERY,
+  Scenery,
   SURFACE,
   Text,
   type Drawing,
@@ -14,61 +19,105 @@ import {
 } from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
 import { Land } from "./parts/Scenery.tsx";
+import { ANSWERS, endingOf, type Answer } from "./parts/seat-endings.ts";
 
-const PANELS = [
-  {
-    title: "1. Alice’s trip is unfinished",
-    guest: "c1",
-    sign: "pending for c1",
-    reply: "Try again soon.",
-    hue: "warning",
-    mood: "neutral",
-  },
-  {
-    title: "2. Her trip is compensated, and Bob retries",
-    guest: "c2",
-    sign: "pending for c2",
-    reply: "It’s yours!",
-    hue: "good",
-    mood: "happy",
-  },
-] as const;
+interface FutureProps {
+  readonly answer: Answer | null;
+  readonly aliceGoes: boolean;
+  readonly width: number;
+  readonly height: number;
+}
 
-function Picture({ width, height }: PictureProps<null>) {
-  const [scale, size, person] = width > 500 ? [1.55, 19, 110] : [0.85, 13, 62];
-  const row = height / 2;
-  const [ground, plane, bob] = [row - 22, 0.24 * width, 0.87 * width];
-  return PANELS.map(({ title, guest, sign, reply, hue, mood }, i) => (
-    <At key={title} y={i * row}>
-      <Land width={width} height={row} ground={ground} />
-      <Text x={14} y={size + 6} anchor="start" text={title} size={size} />
+/** Draws one way that Alice's trip can end. Until Bob has an answer, the seat is still pending. */
+function Future({ answer, aliceGoes, width, height }: FutureProps) {
+  const [scale, size, person] = width > 250 ? [1.3, 18, 92] : [0.66, 13, 52];
+  const ground = height - 2.6 * size;
+  const ending = answer && endingOf(answer, aliceGoes);
+  const hue = ending ? (ending.isFair ? "good" : "bad") : undefined;
+  const plane = 0.34 * width;
+  return (
+    <>
+      <Land width={width} height={height} ground={ground} />
+      <Text
+        x={width / 2}
+        y={1.4 * size}
+        text={aliceGoes ? "If c1’s trip succeeds" : "If c1’s trip fails"}
+        size={size}
+        weight={800}
+      />
       <At x={plane} y={ground}>
-        <Booking index={0} guests={[guest]} scale={scale} />
-        <Explained as="Semantic lock: marks a booking whose saga isn’t finished">
-          <Chip x={20 * scale} y={-68 * scale - size} text={sign} hue="warning" size={size} />
-        </Explained>
+        <Booking index={0} guests={[ending ? ending.guest : "c1"]} scale={scale} />
+        {!ending && (
+          <Explained as="Semantic lock: marks a booking whose saga isn’t finished">
+            <Chip y={-68 * scale - size} text="pending" hue="warning" size={size} />
+          </Explained>
+        )}
+      </At>
+      <At x={width - 0.6 * person} y={ground - person / 2}>
+        {ending?.guest !== "c2" && (
+          <Person id="c2" size={person} mood={hue === "bad" ? "sad" : "neutral"} />
+        )}
       </At>
       <Bubble
-        x={plane + 76 * scale}
-        y={ground - 56 * scale}
-        side="right"
-        text={reply}
+        x={ending?.guest === "c2" ? plane + 20 * scale : width - 0.6 * person}
+        y={ground - person - 8}
+        shift={ending?.guest === "c2" ? 0 : -0.5 * person}
+        text={ending?.remark ?? "One seat,\nplease!"}
         hue={hue}
         size={size}
       />
-      <Arrow
-        from={[bob - 0.5 * person, ground - 14 * scale]}
-        to={[plane + 90 * scale, ground - 14 * scale]}
-        hue="orange"
-        width={4}
-        label="book"
+      {ending && (
+        <>
+          <Mark
+            kind={ending.isFair ? "check" : "cross"}
+            x={width / 2}
+            y={3.6 * size}
+            size={1.8 * size}
+          />
+          <Chip x={width / 2} y={ground + 1.3 * size} text={ending.result} hue={hue} size={size} />
+        </>
+      )}
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [answer, setAnswer] = useState<Answer | null>(null);
+  const size = width > 500 ? 19 : 14;
+  const top = height - 5.6 * size - 14;
+  const isSolved = answer !== null && [false, true].every((goes) => endingOf(answer, goes).isFair);
+  return (
+    <>
+      {[false, true].map((aliceGoes, i) => (
+        <At key={i} x={(i * width) / 2}>
+          <Future answer={answer} aliceGoes={aliceGoes} width={width / 2} height={top} />
+        </At>
+      ))}
+      <path d={`M${width / 2} 0 V${top}`} strokeWidth={6} style={{ stroke: SURFACE }} />
+      <Scenery y={top} width={width} height={height - top} fill={SCENERY.paper} />
+      <Text
+        x={12}
+        y={top + 1.4 * size}
+        anchor="start"
+        text={answer ? `flight says, “${answer}.”` : "flight says…"}
+        size={size}
       />
-      <Person id="c2" x={bob} y={ground - person / 2 - 8} size={person} mood={mood} />
-      <Text x={bob} y={ground + 4} text="c2" size={size} />
-      {i === 0 && <ExampleTag x={width - 8} y={size + 6} anchor="end" size={size} />}
-      {i > 0 && <path d={`M0 0 H${width}`} strokeWidth={6} style={{ stroke: SURFACE }} />}
-    </At>
-  ));
+      <ExampleTag x={width - 8} y={top + 1.4 * size} anchor="end" size={13} />
+      {ANSWERS.map((label, i) => (
+        <At key={label} x={(width * (i + 0.5)) / ANSWERS.length} y={height - 1.5 * size - 12}>
+          <Button
+            label={label}
+            width={width / ANSWERS.length - 12}
+            height={2.8 * size}
+            onPress={() => setAnswer(label)}
+          >
+            <Text text={label} size={size} />
+          </Button>
+        </At>
+      ))}
+      <Cheer when={isSolved} />
+    </>
+  );
 }
 
 export default {
@@ -77,6 +126,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "This is a made-up example. While Alice’s seat is pending, Bob is told to try again. After her trip is compensated, he gets it.",
+    "In this example, Alice’s seat is pending, and Bob wants it. Pick an answer that works whether her trip fails or succeeds.",
   Picture,
 } satisfies Drawing<null>;

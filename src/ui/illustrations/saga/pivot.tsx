@@ -125,6 +125,9 @@ function Picture(props: PictureProps<boolean>) {
           {!isPuzzle && !step.canRefuse && (
             <Chip y={-60} text="down" hue="bad" look="solid" size={13} />
           )}
+          {!worst && step === order.findLast(({ canRefuse }) => canRefuse) && (
+            <Chip y={-60} text="pivot" hue="purple" look="solid" size={13} />
+          )}
           {step === worst?.refused && (
             <Chip y={-60} text="refused" hue="bad" look="solid" size={13} />
           )}

@@ -106,6 +106,9 @@ function Picture({ width, height }: PictureProps<null>) {
               look={turn < 0 ? "open" : "solid"}
               size={size}
             />
+            {from === to && (
+              <Text x={xOf(from) - 20} y={y} anchor="end" text="no listener" hue="gray" size={13} />
+            )}
             <Thumb dial={dialOf(id)} at={(place) => [xOf(place), y]} isBare />
           </g>
         );

@@ -251,12 +251,14 @@ export function Receipt(props: PictureProps<Agency>) {
         size={15}
       />
     );
-  const [width, size] = isNarrow ? [120, 13] : [150, 15];
+  const [width, size] = isNarrow ? [130, 13] : [156, 15];
   const linesOf = (name: string, count: number, price: number) =>
     count > 0 ? [{ text: count > 1 ? `${name} ×${count}` : name, count, sum: count * price }] : [];
   const lines = [
     ...stops.flatMap(({ id, charges, price }) => linesOf(id, charges, price)),
-    ...stops.toReversed().flatMap(({ refunds, price }) => linesOf("Refund", refunds, -price)),
+    ...stops
+      .toReversed()
+      .flatMap(({ id, refunds, price }) => linesOf(`Undo ${id}`, refunds, -price)),
   ];
   const rows = Math.max(stops.length, lines.length);
   const row = (isNarrow ? 1.25 : 1.45) * size - (rows > 4 && !isNarrow ? 3 : 0);

@@ -9,11 +9,11 @@ interface SnailProps {
   readonly hasLabel: boolean;
 }
 
-/** Draws the final challenge's slow request on its wire. The slower it is, the farther it is from the service. */
+/** Draws the final challenge's slow request on its wire. The slower it is, the longer its trail from the agent. */
 export function Snail({ from, to, hasLabel }: SnailProps) {
   const dial = useEnvironment().dialFor("snail");
   if (!dial) return null;
-  const at = (option: number): Point => along(from, to, 0.62 - 0.15 * option);
+  const at = (option: number): Point => along(from, to, 0.26 + 0.14 * option);
   const [x, y] = at(dial.value);
   return (
     <>

@@ -129,7 +129,7 @@ export function Service({ index, ...props }: Props) {
               key={i}
               as={
                 !isTight &&
-                !isDuplicated &&
+                !isWrong &&
                 (isPair
                   ? "Service’s record: the status of a traveler’s booking"
                   : "Service’s record: a trip’s ID and status (A1 is Alice’s first trip)")
@@ -145,7 +145,9 @@ export function Service({ index, ...props }: Props) {
                       ? record.split(" ")[1]!
                       : isContest
                         ? record.replace("A1", "c1:").replace("B1", "c2:")
-                        : record
+                        : isLeftOver
+                          ? "still booked"
+                          : `trip ${record}`
                 }
                 hue={isWrong ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
                 size={13}
