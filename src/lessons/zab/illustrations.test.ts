@@ -82,3 +82,9 @@ test("the picture knows when a new leader keeps its history to itself", () => {
   expect(office("5-sync", 3.9).sharesHistory).toBe(true);
   expect(office("5-no-sync", 3.9).sharesHistory).toBe(false);
 });
+
+test("a sale is committed once a majority stores it, before anyone applies it", () => {
+  const atLeader = (seconds: number) => office("2-broadcast", seconds).booths[0]!.sales[0];
+  expect(atLeader(1.02)).toMatchObject({ state: "stored", isCommitted: false });
+  expect(atLeader(1.11)).toMatchObject({ state: "stored", isCommitted: true });
+});

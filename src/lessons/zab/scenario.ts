@@ -25,7 +25,7 @@ import {
 import {
   boxOffice,
   latestSales,
-  fiveBooths,
+  adoption,
   locks,
   watches,
   majorities,
@@ -198,7 +198,7 @@ export const scenario = lesson({
     showtime,
     version,
     ...locks,
-    fiveBooths,
+    adoption,
     watches,
     ...examples,
   ],

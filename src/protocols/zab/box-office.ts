@@ -31,6 +31,8 @@ export interface Sale {
   readonly buyer: NodeId | null;
   /** A sale that is `lost` or `refused` isn't in the history. */
   readonly state: "stored" | "applied" | "lost" | "refused";
+  /** Whether the sale is final, which it can be before this server applies it. */
+  readonly isCommitted?: boolean;
 }
 
 export interface Booth {
@@ -99,6 +101,19 @@ const withMiss = (records: Records, miss: Miss): Records => ({
 
 const diskOf = (node: NodeState) => ({ ...EMPTY, ...servers.contextOrDisk(node) });
 
+/** Returns whether a majority stores a sale, and no history without it could win a later discovery. */
+function isCommitted(zxid: Zxid, nodes: readonly NodeState[]): boolean {
+  const disks = nodes.map(diskOf);
+  const holders = disks.filter(({ history }) =>
+    history.transactions.some((one) => compare(one.zxid, zxid) === 0),
+  );
+  const oldest = Math.min(...holders.map(({ currentEpoch }) => currentEpoch));
+  return (
+    2 * holders.length > disks.length &&
+    disks.every((disk) => holders.includes(disk) || disk.currentEpoch <= oldest)
+  );
+}
+
 function boothsIn(world: World, { misses, discards }: Records, first = 1): Booth[] {
   const nodes = servers.all(world).slice(0, BOOTHS);
   const known = nodes.flatMap((node) => diskOf(node).history.transactions);
@@ -121,6 +136,8 @@ function boothsIn(world: World, { misses, discards }: Records, first = 1): Booth
           zxid: formatZxid(sale.zxid),
           buyer: sale.request?.client ?? null,
           state: !stored ? miss!.state : compare(sale.zxid, state.zxid) <= 0 ? "applied" : "stored",
+          // A protocol that allows gaps comes before the lesson defines a commit.
+          isCommitted: ruleOn(world.settings, NO_GAPS) && isCommitted(sale.zxid, nodes),
         });
     }
     const tip = tipOf(history);
@@ -258,9 +275,9 @@ export const locks = (["lock", "expired"] as const).map((step): typeof boxOffice
   }),
 }));
 
-export const fiveBooths = fixedPicture("five-booths", {
-  name: "zab/five-booths",
-  title: "How many histories are enough?",
+export const adoption = fixedPicture("adopt", {
+  name: "zab/adopt",
+  title: "Which history is safe to adopt?",
 });
 
 export const watches = fixedPicture("watches", {

@@ -102,7 +102,7 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
           x={places[0]! + 0.55 * door}
           y={lintel + 6}
           shift={-0.3 * door}
-          text={"Sorry, lock-1\nis too old!"}
+          text={"Once we see lock-2,\nlock-1 is too old!"}
           hue="purple"
           size={width > 500 ? 19 : 13}
         />

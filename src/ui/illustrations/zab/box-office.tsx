@@ -209,7 +209,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const isCompared =
     booths.some(({ state }) => state === "discovery") &&
-    (deciding !== null || shown.some(({ label }) => label.startsWith("my history")));
+    (deciding !== null ||
+      ((isLab || phases !== undefined) &&
+        shown.some(({ label }) => label.startsWith("my history"))));
   const salesOf = (id: string) => booths.find((one) => one.id === id)!.sales;
   const epochOf = (id: string) => booths.find((one) => one.id === id)?.promised ?? Infinity;
   /** Returns whether a proposal has just reached this server from a leader that it has promised to ignore. */

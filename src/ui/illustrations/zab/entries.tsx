@@ -132,7 +132,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <path d={`M0 ${height / 2} H${width}`} strokeWidth={2} style={{ stroke: FAINT }} />
       <ExampleTag
         x={width > 500 ? 366 : width - 6}
-        y={width > 500 ? 32 : 15}
+        y={width > 500 ? height / 2 : 15}
         anchor="end"
         size={13}
       />

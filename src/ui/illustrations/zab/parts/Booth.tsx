@@ -43,6 +43,10 @@ const LEGEND = {
     as: "Stored sale: not applied yet (the ID is its epoch and its number)",
     forChild: "Dotted block: not glued down yet",
   },
+  committed: {
+    as: "Committed sale: a majority stores it, but this server hasn’t applied it",
+    forChild: "Dotted block: not glued down yet",
+  },
   applied: {
     as: "Applied sale: this server counts the seat as sold",
     forChild: "Solid block: glued in place",
@@ -50,6 +54,9 @@ const LEGEND = {
   lost: { as: "Empty shelf: this server never heard about the sale" },
   refused: { as: false },
 } as const;
+
+const lookOf = ({ state, isCommitted }: Sale) =>
+  state === "stored" && isCommitted ? "committed" : state;
 
 interface Size {
   readonly width: number;
@@ -66,6 +73,7 @@ function Block({ sale, width, height }: BlockProps) {
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
   const isRefused = state === "refused";
+  const isSealed = lookOf(sale) === "committed" && !isForChild;
   const hasHead = width > 110 && buyer !== null && !isRefused;
   const paint = isRefused
     ? { fill: tint("warning", 0.25), stroke: color("warning") }
@@ -87,9 +95,12 @@ function Block({ sale, width, height }: BlockProps) {
         height={height}
         rx={5}
         strokeWidth={isRefused ? 1.2 : 2}
-        strokeDasharray={state === "applied" || isRefused ? undefined : "6 4"}
+        strokeDasharray={state === "applied" || isRefused || isSealed ? undefined : "6 4"}
         style={paint}
       />
+      {isSealed && (
+        <Mark kind="check" x={width / 2 - 2} y={4 - height / 2} size={width > 110 ? 17 : 12} />
+      )}
       {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
       {isRefused ? (
         <Text text={name} size={width > 110 ? 16 : 13} />
@@ -271,7 +282,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               .filter(({ seat }) => seat < first + seats && !isLeftBehind)
               .map((sale) => (
                 <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
-                  <Explained {...LEGEND[sale.state]}>
+                  <Explained {...LEGEND[lookOf(sale)]}>
                     <Block sale={sale} {...block} />
                   </Explained>
                 </At>
@@ -318,7 +329,8 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
         fill={SURFACE}
         size={17}
       />
-      {!isForChild && !isShuttered && (
+      {/* A second epoch beside the yellow sign’s would be confusing. */}
+      {!isForChild && !isShuttered && !showsSource && (
         <Text
           x={-left - 4}
           y={12}
