@@ -67,3 +67,10 @@ test("a crashed sender’s lost message stays in the picture before anything wai
     facts: { phones: [{ lost: [] }, { lost: [] }, { lost: [{ text: "Friday?" }] }] },
   });
 });
+
+test("a member’s arrow moves to the next friend once it has sent its vector", () => {
+  const script = "set workload off; at 0.1s fire cat nextStatus";
+  expect(figureOf(play(scenario, script, 0.2), "reports")).toMatchObject({
+    facts: { reports: [{ to: "bob" }, { to: "cat" }, { from: "cat", to: "bob" }] },
+  });
+});

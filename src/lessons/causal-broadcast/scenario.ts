@@ -21,6 +21,7 @@ import {
   labPhones,
   phones,
   pizzaNight,
+  reports,
 } from "../../protocols/causal-broadcast/phones.ts";
 import { chats, deliveries, overtaking, races } from "../../protocols/causal-broadcast/metrics.ts";
 import { causalDelivery } from "../../protocols/causal-broadcast/invariants.ts";
@@ -81,6 +82,7 @@ export const scenario = lesson({
     phones,
     labPhones,
     pizzaNight,
+    reports,
     deliveryRules,
     concerts,
     ...examples,

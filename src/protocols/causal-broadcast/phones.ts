@@ -54,6 +54,8 @@ export interface Phones {
   readonly checks: readonly Check[] | null;
   /** Whether this is the lab's picture, which has too many messages in flight to spell them all out. */
   readonly isLab?: true;
+  /** Who gets each member's next vector, if the picture is about that. */
+  readonly reports?: readonly { readonly from: NodeId; readonly to: NodeId }[];
 }
 
 export interface Concerts extends Phones {
@@ -146,6 +148,20 @@ const pictureOf = (title: string, facts: Phones): Illustration<Phones> => ({
 /** Shows each member's chat and hold-back queue. */
 export const phones = figureMetric("phones", (world) =>
   world.nodes.length === MEMBERS ? pictureOf("The group chat", factsOf(world)) : null,
+);
+
+/** Shows the phones, and who gets each member's next vector. */
+export const reports = figureMetric("reports", (world) =>
+  world.nodes.length === MEMBERS
+    ? pictureOf("Who reports to whom?", {
+        ...factsOf(world),
+        reports: world.nodes.flatMap((node) => {
+          const member = members.getContext(node);
+          if (!member) return [];
+          return { from: member.id, to: member.peers[member.statuses % member.peers.length]! };
+        }),
+      })
+    : null,
 );
 
 /** The final challenge asks for these messages in this order. */

@@ -31,12 +31,14 @@ interface HallProps {
 function Hall({ day, guests, isUndecided, width, height }: HallProps) {
   const { isForChild } = useEnvironment();
   const half = width / 2;
-  const stage = 0.58 * height;
+  // A wide strip has a higher stage, which leaves room for the audience below it.
+  const stage = (height > 150 && height < 250 ? 0.46 : 0.58) * height;
   const size = Math.min(0.36 * width, 0.38 * height);
   const act = Math.min(0.26 * width, 0.28 * height);
   const hasBand = !isForChild && guests.length > 0 && height > 250;
   const prop = hasBand ? 0.75 * act : act;
-  const acts = isForChild ? ["lion", "frog"] : ["guitar", "drum"];
+  // In the smallest hall, the audience would cover the acts.
+  const acts = height < 150 ? [] : isForChild ? ["lion", "frog"] : ["guitar", "drum"];
   return (
     <At opacity={guests.length > 0 ? 1 : 0.6}>
       <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -70,6 +72,7 @@ function Hall({ day, guests, isUndecided, width, height }: HallProps) {
           <Emblem name={name} y={-prop / 2} size={prop} />
         </At>
       ))}
+      {hasBand && <Text y={stage + 0.035 * height} text="The band" size={width > 200 ? 16 : 13} />}
       <Chip y={18} text={day} hue="ink" look="solid" size={width > 200 ? 18 : 13} />
       {guests.length === 0 && !isUndecided && <Text y={0.82 * height} text="no one" />}
       {guests.map((guest, i) => (

@@ -74,6 +74,7 @@ function Backdrop(props: Props) {
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
       <path
+        opacity={props.facts.reports ? 0.3 : 1}
         d={`${wires.join(" ")} M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`}
         strokeWidth={2.5}
         strokeDasharray="2 8"
@@ -228,6 +229,8 @@ function Message({
     bend !== 0 || (isLarge && lift === 0 && !isOuterBusy && !props.facts.isLab);
   const isNext = props.messages.every((one) => one.fate !== "flying" || one.progress <= progress);
   const area = { x: -width / 2 - 5, y: -height / 2 - 4, width: width + 10, height: height + 8 };
+  // The legend explains a timestamp only once it counts an earlier message.
+  const hasCauses = Object.values(content.vector).reduce((sum, count) => sum + count) > 1;
   // A message on the outer route stays above the heads at its ends.
   const level = bend === 0 ? y : Math.min(y, top - size - height / 2 - 8);
   return (
@@ -235,7 +238,7 @@ function Message({
       {content.duration >= SLOW && hasRoomForSnail && (
         <g transform={`scale(${-direction} 1)`}>
           <Explained
-            as="Slow copy: the network is delaying this message"
+            as={!props.facts.checks && "Slow copy: the network is delaying this message"}
             forChild="Truck: this card is slow"
           >
             <Emblem
@@ -269,7 +272,9 @@ function Message({
             <At y={0.23 * height}>
               <Explained
                 as={
-                  Boolean(content.post) && "Timestamp: the sender’s vector, counting this message"
+                  Boolean(content.post) &&
+                  hasCauses &&
+                  "Timestamp: the sender’s vector, counting this message"
                 }
               >
                 <Stamp vector={content.vector} cell={cell} />
@@ -313,6 +318,21 @@ function Relay(props: Props) {
       />
     </>
   );
+}
+
+/** Draws an arrow from each member to the one who gets their next vector. */
+function Reports(props: Props) {
+  const { phones, reports = [] } = props.facts;
+  const indexOf = (id: string) => phones.findIndex((one) => one.id === id);
+  return reports.map(({ from, to }) => {
+    const [start, end, bend] = routeOf(props, indexOf(from), indexOf(to));
+    const isMutual = reports.some((other) => other.from === to && other.to === from);
+    return (
+      <At key={from} y={isMutual ? 7 * Math.sign(end[0] - start[0]) : 0}>
+        <Arrow from={start} to={end} bend={bend} hue={hueFor(from)} width={4} />
+      </At>
+    );
+  });
 }
 
 /** Marks the route of each lost message that a phone is still waiting for. */
@@ -404,7 +424,7 @@ function Picture(all: Props) {
           <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
         </At>
       )}
-      {!facts.isLab && <Losses {...props} />}
+      {facts.reports ? <Reports {...props} /> : !facts.isLab && <Losses {...props} />}
       {!facts.isLab && <Relay {...props} />}
       {/* In the lab, a click goes through a message to its link. */}
       <g pointerEvents={facts.isLab && "none"}>

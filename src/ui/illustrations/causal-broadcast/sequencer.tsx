@@ -15,9 +15,9 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Button } from "../kit/Button.tsx";
+import { Pressable } from "../kit/Button.tsx";
 import { Handset } from "./parts/Handset.tsx";
-import { hueFor } from "./parts/Messages.tsx";
+import { Balloon, hueFor } from "./parts/Messages.tsx";
 
 const IDEAS = [
   { sender: "bob", text: "Pizza?", dinner: "pizza", emblem: "pizza", vector: { bob: 1 } },
@@ -41,7 +41,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const isDone = order.length === IDEAS.length;
   const dinner = isDone ? order.at(-1)!.dinner : "undecided";
   const prompt = [
-    "You’re the sequencer. Which is #1?",
+    "You’re the sequencer. Pick #1.",
     "Now hand out #2.",
     "All three agree! Try the other order.",
   ];
@@ -57,12 +57,13 @@ function Picture({ width, height }: PictureProps<null>) {
         <Text y={0.2 * desk.height} text={prompt[order.length]!} size={font} />
         {IDEAS.map((idea, i) => (
           <At key={idea.text} x={(i - 0.5) * 0.48 * desk.width} y={0.66 * desk.height}>
-            <Button
-              label={`Number “${idea.text}”`}
-              onPress={() => number(idea)}
-              width={0.45 * desk.width}
-              height={0.5 * desk.height}
-            >
+            <Pressable label={`Number “${idea.text}”`} onPress={() => number(idea)}>
+              <Balloon
+                width={0.43 * desk.width}
+                height={0.5 * desk.height}
+                hue={hueFor(idea.sender)}
+                side={-1}
+              />
               {order.includes(idea) ? (
                 <Chip
                   x={-0.145 * desk.width}
@@ -75,7 +76,7 @@ function Picture({ width, height }: PictureProps<null>) {
                 <Emblem name={idea.emblem} x={-0.145 * desk.width} size={2 * font} />
               )}
               <Text x={0.07 * desk.width} text={`${idea.sender}:\n${idea.text}`} size={font} />
-            </Button>
+            </Pressable>
           </At>
         ))}
       </At>

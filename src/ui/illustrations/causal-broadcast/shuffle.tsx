@@ -47,11 +47,15 @@ function Picture({ width, height }: PictureProps<null>) {
         x={width - 8}
         y={font + 5}
         anchor="end"
-        text={isSolved ? "Different, yet causal!" : `Goal ${goal + 1} of 2: ${GOALS[goal]}`}
+        text={
+          isSolved
+            ? "Different, yet causal!"
+            : `${goal === 0 ? "Goal 1 of 2" : "✓ Done! Now"}: ${GOALS[goal]}`
+        }
         hue={isSolved ? "good" : goal === 0 ? "warning" : "blue"}
         look="solid"
         size={Math.min(18, font)}
-        width={width > 500 ? 310 : 212}
+        width={width > 500 ? 340 : 230}
       />
       <rect
         x={10}

@@ -27,7 +27,7 @@ function Gate({ isShut }: { readonly isShut: boolean }) {
         rx={2}
         style={{ fill: SCENERY.metal, stroke: EDGE }}
       />
-      <At rotate={isShut ? 0 : -62}>
+      <At rotate={isShut ? 0 : -42}>
         <path d="M0 0 H36" strokeWidth={8} style={{ stroke: color(hue) }} />
         <path
           d="M10 0 H34"
@@ -81,9 +81,11 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const isSender = id === sender;
-        const allowed = seen + Number(isSender);
-        const test = `${isSender ? "=" : "≤"} ${allowed}`;
-        const reason = `Rule ${isSender ? 1 : 2}:\n${isLarge ? `must be ${isSender ? allowed : test}` : `${count} ${test}?`}`;
+        const test = isSender ? `${count} = ${seen} + 1?` : `${count} ≤ ${seen}?`;
+        const rule = `Rule ${isSender ? 1 : 2}`;
+        const reason = isLarge
+          ? `${test}\n${rule}: ${isShut ? "no" : "yes"}`
+          : `${rule}:\n${test.replaceAll(" ", "")}`;
         return (
           <At key={id} x={xOf(i)}>
             {state === "held" && isShut && (
@@ -105,9 +107,9 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
             <At x={isLarge ? 0 : -2} y={-6} scale={isLarge ? 1 : 0.62}>
               <Explained
                 as={
-                  state === "held" &&
-                  isShut &&
-                  "Closed gate: this entry of the timestamp is too high for now"
+                  isShut
+                    ? state === "held" && "Closed gate: Cat’s count is too low for this entry"
+                    : state === "delivered" && "Open gate: Cat’s count has caught up"
                 }
               >
                 <Gate isShut={isShut} />
