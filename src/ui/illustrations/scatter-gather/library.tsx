@@ -32,7 +32,7 @@ import { Books } from "./parts/Books.tsx";
 import { Board, Screen, Tally } from "./parts/Desk.tsx";
 import { Forecast } from "./parts/Forecast.tsx";
 import { Hedge } from "./parts/Hedge.tsx";
-import { setbackOf } from "./parts/outcomes.ts";
+import { reliefOf, setbackOf } from "./parts/outcomes.ts";
 import {
   Bookcase,
   LATE,
@@ -123,10 +123,9 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
   // On a phone, books stop farther from the desk, where their paths are far enough apart.
   const half = isWide ? 46 : 35;
   const near = isWide ? 0.54 : 0.6;
-  // If a leaf is far away, the paths show their round trips until the search begins.
+  // If a leaf is far away, the paths show their round trips until the search begins, and then the bookcases do.
   const trips = leaves.map(({ roundTrip }) => roundTrip);
-  const showsTrips =
-    began === null && !isHidden && !isLab && Math.max(...trips) > 2 * Math.min(...trips);
+  const showsTrips = you === null && !isLab && Math.max(...trips) > 2 * Math.min(...trips);
   return leaves.map((leaf, i) => {
     const x = 4 + (i + 0.5) * lot;
     const ends: [Point, Point] = [
@@ -160,25 +159,25 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           <Arrow from={ends[1]} to={ends[0]} hue={shardHue(i + 1)} width={3.5} gap={5} />
         ) : (
           <path
+            opacity={response ? 0 : 1}
             d={`M${ends[0].join(" ")} L${ends[1].join(" ")}`}
             strokeWidth={2.5}
             strokeDasharray="1 8"
             style={{ stroke: color("gray") }}
           />
         )}
-        {/* The books stop where the paths get too close, so their arrow goes the rest of the way. */}
+        {/* The books stop where the paths get too close, so a dashed arrow shows the rest of their way. */}
         {response && (
           <Arrow
             from={ends[1]}
             to={ends[0]}
             hue={shardHue(Number(response.value))}
-            width={3.5}
             gap={5}
-            progress={response.progress}
+            isDashed
           />
         )}
         <Link a="root" b={leaf.id} from={ends[0]} to={ends[1]} isBare />
-        {showsTrips && (
+        {showsTrips && began === null && (
           <Chip
             x={tripX}
             // The final challenge's short paths would put the label under a crashed leaf's cross.
@@ -195,6 +194,11 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
           <Bookcase
             leaf={leaf}
             isSpareAsked={isSpareAsked}
+            trip={
+              showsTrips && began !== null && !isForChild
+                ? `${trip}${isWide ? " round trip" : ""}`
+                : null
+            }
             wasSlow={began !== null && (original ?? began) - began > LATE}
             width={Math.min(136, lot - 10)}
             height={tall}
@@ -477,8 +481,9 @@ function Picture(props: PictureProps<Library>) {
   const { nodeOf, actionOn, isPlanning, isLab, isChallenge } = useEnvironment();
   const statuses = facts.leaves.map(({ id }) => nodeOf(id)?.status ?? "up");
   const setback = isChallenge && facts.waited !== null ? setbackOf(facts, statuses) : null;
-  const remark = isWide && isTall && !isLab && (setback?.remark ?? remarkOf(facts));
-  const mood = setback?.mood ?? moodOf(facts, time);
+  const reaction = setback ?? (isChallenge ? reliefOf(facts) : null);
+  const remark = isWide && isTall && !isLab && (reaction?.remark ?? remarkOf(facts));
+  const mood = reaction?.mood ?? moodOf(facts, time);
   const leafIds = facts.leaves.map(({ id }) => id);
   const isPickingLeaf = leafIds.some((label) => actionOn({ type: "choice", label }));
   const [inset, shelf] = isWide ? [42, 196] : [33, 182];
@@ -550,7 +555,7 @@ function Picture(props: PictureProps<Library>) {
           facts={facts}
           time={time}
           size={isWide ? 96 : 60}
-          mindsWaste={isTall}
+          mindsWaste={isTall && !isChallenge}
           hasFailed={setback !== null}
         />
       </At>

@@ -80,12 +80,12 @@ function Picture({ width, height }: PictureProps<null>) {
       <Room width={width} height={height} />
       <ExampleTag x={width - 6} y={26} anchor="end" size={13} isStacked />
       <At x={3 * size} y={0.13 * height}>
-        <Person id="c1" mood={isWon ? "happy" : "sad"} size={5 * size} />
+        <Person id="c1" mood={isWon ? "happy" : "neutral"} size={5 * size} />
         <Bubble
           x={2.2 * size}
           y={-size}
           side="right"
-          text={`${wait} ms. ${isWon ? "Ooh, cats!" : "Yawn."}`}
+          text={`${wait} ms. ${isWon ? "Ooh, cats!" : "Any faster?"}`}
           hue={isWon ? "good" : "warning"}
           size={size}
         />

@@ -26,19 +26,19 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
   const [spine, floor] = [(width - 32) / 100, height - 34];
   const size = width > 500 ? 17 : 13;
   const isTall = height > 250;
-  // A short, wide picture leaves room above its bars for the person at the median.
   const hasBystander = !isTall && width > 500;
-  const tallOf = (time = 0) => (floor - (hasBystander ? 70 : 38)) * Math.min(1, time / TALLEST);
+  // The people need room above the bars.
+  const headroom = isTall ? 96 : hasBystander ? 70 : 38;
+  const tallOf = (time = 0) => (floor - headroom) * Math.min(1, time / TALLEST);
   return (
     <>
       <Room width={width} height={height} />
-      {isTall &&
-        [0.5, 1, 1.5].map((level) => (
-          <At key={level} y={floor - tallOf(1e6 * level)}>
-            <path d={`M16 0 H${width - 16}`} strokeDasharray="4 5" style={{ stroke: FAINT }} />
-            <Text x={16} y={-11} anchor="start" text={`${level} s`} size={size} hue="gray" />
-          </At>
-        ))}
+      {(isTall ? [0.5, 1] : [1]).map((level) => (
+        <At key={level} y={floor - tallOf(1e6 * level)}>
+          <path d={`M16 0 H${width - 16}`} strokeDasharray="4 5" style={{ stroke: FAINT }} />
+          <Text x={16} y={-11} anchor="start" text={`${level} s`} size={size} hue="gray" />
+        </At>
+      ))}
       {facts.percentiles.map((time, i) => (
         <rect
           key={i}
@@ -68,15 +68,15 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
           <At key={p} x={16 + (p - 0.6) * spine} y={floor - tallOf(facts.percentiles[p - 1])}>
             <path d={`M0 -1 l-5 ${isTall ? -18 : -10} h10 Z`} style={{ fill: EDGE }} />
             <Chip
-              x={p > 90 ? 14 : 0}
+              x={p > 90 ? 14 : hasBystander ? -36 : 0}
               y={isTall ? -31 : -23}
-              anchor={p > 90 ? "end" : "middle"}
+              anchor={p > 90 || hasBystander ? "end" : "middle"}
               text={`${isTall && p === 50 ? "Median, or " : ""}${labelOf(facts, p)}`}
               size={size}
               hue={isSlow ? "bad" : "good"}
             />
             {hasBystander && p === 50 && (
-              <At x={82} y={-38}>
+              <At y={-43}>
                 <Person look={p} size={66} mood={isSlow ? "sad" : "happy"} />
                 <Bubble
                   x={30}
@@ -88,11 +88,11 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
               </At>
             )}
             {isTall && (
-              <At x={p > 90 ? -3.2 * size : 0} y={p > 90 ? 2.2 * size : -46 - 2.5 * size}>
+              <At x={p > 90 ? -size : 0} y={-46 - 2.5 * size}>
                 <Person look={p} size={5 * size} mood={isSlow ? "sad" : "happy"} />
                 <Bubble
                   x={-2.2 * size}
-                  y={p > 90 ? -size : 0}
+                  y={0}
                   side="left"
                   text={
                     p > 90 ? "I’m in the tail.\n99% are faster." : "I’m typical.\nHalf are faster."

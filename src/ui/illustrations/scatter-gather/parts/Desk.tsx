@@ -66,6 +66,7 @@ export function Board({
   const mark = xAfter(hedgeDelay);
   const check = isRoomy ? 20 : 14;
   const isEarly = mark < width / 2;
+  const label = isForChild ? "Help!" : "Hedge";
   return (
     <>
       <Frame width={width} height={height} />
@@ -87,6 +88,8 @@ export function Board({
         const isHedged = hedged !== null && (answered === null || answered > hedged);
         const end = xOf(answered ?? now);
         const isLate = answered !== null && answered - (began ?? 0) > LATE;
+        // A check mark moves past the hedge's line if the line would cross it.
+        const tip = hasDelay && mark > end && mark < end + 1.1 * check ? mark : end;
         const isMissing = answered === null && ended !== null;
         const [hue, bar] = [shardHue(shard), (isHedged ? 0.38 : 0.6) * row];
         const verdict = isCountedTwice
@@ -151,9 +154,7 @@ export function Board({
                     />
                   </Explained>
                 )}
-                {answered !== null && !hasDelay && (
-                  <Mark kind="check" x={end + 0.6 * check} size={check} />
-                )}
+                {answered !== null && <Mark kind="check" x={tip + 0.6 * check} size={check} />}
                 {isCountedTwice && <Mark kind="check" x={end + 1.7 * check} size={check} />}
                 <Text
                   x={width - 8}
@@ -186,13 +187,20 @@ export function Board({
             strokeWidth={3}
             style={{ stroke: FAINT }}
           />
-          <Chip
-            size={13}
-            x={mark + (isEarly ? 16 : -16)}
-            y={18}
-            anchor={isEarly ? "start" : "end"}
-            text={isForChild ? "Help!" : isRoomy ? `hedge: ${hedgeDelay / 1e3} ms` : "hedge"}
-          />
+          {isRoomy ? (
+            <Text x={8} y={18} anchor="start" text={label} size={14} />
+          ) : (
+            <Chip
+              size={13}
+              x={mark + (isEarly ? 16 : -16)}
+              y={18}
+              anchor={isEarly ? "start" : "end"}
+              text={label}
+            />
+          )}
+          {isRoomy && !isForChild && hedgeDelay < span && (
+            <Text x={width - 8} y={18} anchor="end" text={`${hedgeDelay / 1e3} ms`} size={14} />
+          )}
           <Handle setting="set hedge-after" at={(delay) => [xAfter(delay), 18]} isBare />
         </>
       )}
@@ -230,7 +238,7 @@ export function Screen({
   width,
   height,
 }: Props) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const wait = waited ?? time - (asked ?? time);
   const cell = (width - 10) / 3;
   const hasUnit = width > 120 && !isForChild && hasResults && waits.length < 10;
@@ -257,7 +265,12 @@ export function Screen({
             size={0.4 * height}
           />
         ) : (
-          <Timer x={width / 2} y={0.42 * height} size={0.4 * height} left={(wait / 2e6) % 1} />
+          <Timer
+            x={width / 2}
+            y={0.42 * height}
+            size={0.4 * height}
+            left={Math.min(1, wait / 2e6)}
+          />
         ))}
       {!hasResults && waited !== null && (
         <Mark kind="cross" x={width / 2} y={0.4 * height} size={0.4 * height} />
@@ -293,7 +306,11 @@ export function Screen({
         }
         size={width > 120 && !hasUnit ? 16 : 13}
         hue={
-          hasResults && searched < waits.length ? "warning" : wait > LONG_WAIT ? "bad" : undefined
+          hasResults && searched < waits.length
+            ? "warning"
+            : wait > LONG_WAIT && !isChallenge
+              ? "bad"
+              : undefined
         }
       />
     </>

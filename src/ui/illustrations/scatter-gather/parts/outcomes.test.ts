@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import { scenario } from "../../../../lessons/scatter-gather/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
-import { outcomeOf, setbackOf } from "./outcomes.ts";
+import { outcomeOf, reliefOf, setbackOf } from "./outcomes.ts";
 
 const SETUP =
   "set slow 0%; set workload off; latency all 100ms; latency root-s3 150ms; latency root-s4 300ms";
@@ -47,3 +47,8 @@ test.each([
     expect(setbackOf(facts, statuses)?.mood).toBe(mood);
   },
 );
+
+test("Alice is happy after a long wait only if she gets every shard", () => {
+  expect(reliefOf(search(450, 1100, STALL).facts)?.mood).toBe("happy");
+  expect(reliefOf(search(450, 1000, STALL).facts)).toBeNull();
+});

@@ -1,6 +1,6 @@
 /** What came of a search's hedges. */
 import type { Library, Wait } from "../../../../protocols/scatter-gather/library.ts";
-import { wasHedged } from "./props.tsx";
+import { LONG_WAIT, wasHedged } from "./props.tsx";
 
 /** Returns a hedge's label and its color. `isLost` means that it went to a crashed leaf. */
 export function outcomeOf(
@@ -26,5 +26,12 @@ export function setbackOf({ waits, hedged, ended }: Library, statuses: readonly 
   const hedges = waits.filter((wait) => wasHedged(wait, hedged)).length;
   return hedges > 1 && statuses.every((status) => status === "up")
     ? ({ mood: "worried", remark: `${hedges} extra queries?\nWhat a waste!` } as const)
+    : null;
+}
+
+/** Returns how Alice takes a slow but complete result in the final challenge, where it wins a round. */
+export function reliefOf({ waited, searched, waits }: Library) {
+  return (waited ?? 0) > LONG_WAIT && searched === waits.length
+    ? ({ mood: "happy", remark: "Every cat!\nWorth the wait." } as const)
     : null;
 }

@@ -58,6 +58,8 @@ interface BookcaseProps {
   readonly wasSlow: boolean;
   /** Whether the root has asked for its spare copy. */
   readonly isSpareAsked: boolean;
+  /** The label for its round trip, if that matters. */
+  readonly trip: string | null;
   readonly width: number;
   readonly height: number;
   /** Hides whether the leaf is slow or down, which the root can't see. */
@@ -71,16 +73,18 @@ export function Bookcase({
   leaf: { id, shards, isSlow },
   wasSlow,
   isSpareAsked,
+  trip,
   width,
   height,
   isHidden,
 }: BookcaseProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isLab } = useEnvironment();
   const isDown = !isHidden && nodeOf(id)?.status === "crashed";
   const isPaused = nodeOf(id)?.status === "paused";
   const isAsleep = (isSlow || isPaused) && !isHidden;
   const [left, shelf, spine] = [-width / 2, (height - 28) / 2, (width - 14) / SPINES.length];
   const isRoomy = width > 100;
+  const delay = isPaused ? (isLab ? "paused" : "stalled") : isRoomy ? `${id} is slow` : "slow";
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -155,7 +159,7 @@ export function Bookcase({
       {isAsleep && (
         <Chip
           y={height + 2}
-          text={isForChild ? "napping" : isPaused ? "paused" : isRoomy ? `${id} is slow` : "slow"}
+          text={isForChild ? "napping" : delay}
           hue="bad"
           look="solid"
           size={13}
@@ -164,6 +168,7 @@ export function Bookcase({
       {wasSlow && !isAsleep && !isDown && (
         <Chip y={height + 2} text={isRoomy ? `${id} was slow` : "was slow"} hue="bad" size={13} />
       )}
+      {trip && !wasSlow && !isAsleep && !isDown && <Chip y={height + 2} text={trip} size={13} />}
       {isHidden && <Mark kind="unknown" x={-left - 8} y={6} size={isRoomy ? 28 : 20} />}
       {isDown && (
         <Mark
