@@ -11,7 +11,7 @@ const TYPES = [
   {
     id: "concurrency",
     title: "Before, after, or concurrent?",
-    summary: "Work out how events are related by happens-before.",
+    summary: "Work out how events are related by happened-before.",
     lessons: ["vector-clocks", "lamport-clocks", "multi-leader"],
   },
   {
