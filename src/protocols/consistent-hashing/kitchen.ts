@@ -254,7 +254,7 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
 export const dinner = kitchenOf("dinner", "Who has the carrot and the pizza?", { hasBob: true });
 export const firstSteps = [
-  kitchenOf("seats", "Where does each server sit?", { only: [] }),
+  kitchenOf("seats", "Where does each server sit?", { name: "consistent-hashing/bend", only: [] }),
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
 ];
 export const withSpares = [

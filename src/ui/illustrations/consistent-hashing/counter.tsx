@@ -135,7 +135,7 @@ function Picture(props: Props) {
         height={board}
         rx={6}
         strokeWidth={4}
-        style={{ fill: SCENERY.hill, stroke: SCENERY.wood }}
+        style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
       <Text x={width / 2} y={12 + board / 2} text={summaryOf(facts)} size={font} />
       <rect

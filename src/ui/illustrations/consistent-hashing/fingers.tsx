@@ -131,7 +131,7 @@ function Picture({ width, height }: PictureProps<null>) {
                 width={7 * font}
                 height={pitch - 3}
               >
-                <Text text={`+${hop} → ${(here + hop) % SERVERS}`} size={font} hue="blue" />
+                <Text text={`${hop} ahead`} size={font} hue="blue" />
               </Button>
             </At>
           ))}

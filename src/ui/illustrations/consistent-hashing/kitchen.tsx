@@ -146,8 +146,10 @@ function Round({ facts, width, messages, deciding }: Props) {
     width > 500 ? WIDE : NARROW;
   const { actionOn, dialFor, isChallenge, isForChild } = useEnvironment();
   const { servers } = facts;
+  // A retired server keeps its empty shelf only if it's the only one off the ring.
+  const hasOneAway = servers.filter(({ isMember }) => !isMember).length === 1;
   const stocked = servers.filter(
-    ({ isMember, hasLeft, count }) => isMember || hasLeft || count > 0,
+    ({ isMember, hasLeft, count }) => isMember || (hasLeft && hasOneAway) || count > 0,
   );
   const step = Math.min(76, (shelvesEnd - 10) / stocked.length);
   const seatOf = (id: string) => {
@@ -260,7 +262,7 @@ function Round({ facts, width, messages, deciding }: Props) {
           <Board facts={facts} width={width - shelves - 14} height={shelvesEnd - 44} />
         </At>
       )}
-      {(hasBoard || facts.only?.length === 0 ? [] : stocked).map((server, i) => (
+      {(hasBoard ? [] : stocked).map((server, i) => (
         <At key={server.id} x={shelves} y={10 + i * step}>
           <Shelf
             server={server}

@@ -29,7 +29,7 @@ const PER_ROW = 4;
 function remarkOn(upgrades: readonly Upgrade[], game: ReturnType<typeof ordersAfter>): string {
   if (game.isSolved) return "Pizza for everyone!";
   if (upgrades.length === 0) return "Where’s my pizza?";
-  if (game.copies === 1) return "Still just one pizza chef!";
+  if (game.copies === 1) return "New arcs, but one pizza chef!";
   if (game.copies === 2) return "Two pizza chefs can’t keep up!";
   return "s3’s long arc was busy already!";
 }
@@ -42,14 +42,16 @@ function Picture({ facts, width, height }: PictureProps<Rush>) {
   const left = BUDGET - upgrades.length;
   const xOf = (server: number) => width * (0.14 + 0.24 * server);
   const depth = (cell * LIMIT) / PER_ROW;
+  const more = facts.rings.find((ring) => ring.virtual > virtual)?.virtual;
+  const tally = `${virtual} per server, ${copies} ${copies > 1 ? "copies" : "copy"}`;
   const offers = [
-    { label: "Add virtual nodes", now: `${virtual} per server`, upgrade: "hats" },
-    { label: "Copy the pizza", now: copies > 1 ? `${copies} copies` : "1 copy", upgrade: "copy" },
+    { label: "Add virtual nodes", note: `${virtual} → ${more} per server`, upgrade: "hats" },
+    { label: "Copy the pizza", note: `${copies} → ${copies + 1} copies`, upgrade: "copy" },
   ] as const;
   const buttons =
     left > 0
       ? offers.map(({ upgrade, ...offer }) => ({ ...offer, next: [...upgrades, upgrade] }))
-      : [{ label: "Start over", now: `${offers[0].now}, ${offers[1].now}`, next: [] }];
+      : [{ label: "Start over", note: `now ${tally}`, next: [] }];
   return (
     <>
       <Wall width={width} height={height} />
@@ -111,7 +113,7 @@ function Picture({ facts, width, height }: PictureProps<Rush>) {
       ))}
       <At y={height - button / 2 - 10}>
         <Text x={0.11 * width} text={`Upgrades\nleft: ${left}`} size={Math.max(13, font - 2)} />
-        {buttons.map(({ label, now, next }, i) => (
+        {buttons.map(({ label, note, next }, i) => (
           <At key={label} x={width * (0.6 + 0.38 * (i - (buttons.length - 1) / 2))}>
             <Button
               label={label}
@@ -120,7 +122,7 @@ function Picture({ facts, width, height }: PictureProps<Rush>) {
               onPress={() => setUpgrades(next)}
             >
               <Text y={-0.2 * button} text={label} size={Math.max(13, font - 2)} hue="blue" />
-              <Text y={0.23 * button} text={`now ${now}`} size={13} weight={500} />
+              <Text y={0.23 * button} text={note} size={13} weight={500} />
             </Button>
           </At>
         ))}

@@ -30,9 +30,12 @@ const OVERLOAD = 1.25;
 
 export const fairShare = ({ keys, servers }: Stock) =>
   keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
+/** Returns the most keys that a server can hold without being overloaded. */
+export const capacityOf = (facts: Stock) =>
+  facts.keys[0]?.emblem ? CAPACITY : Math.ceil(OVERLOAD * fairShare(facts));
 export function isOverloaded({ count }: Server, facts: Stock, isChallenge = false) {
   if (isChallenge && facts.servers.some(({ hasLeft }) => hasLeft)) return count > GOAL;
-  return count > (facts.keys[0]?.emblem ? CAPACITY : Math.ceil(OVERLOAD * fairShare(facts)));
+  return count > capacityOf(facts);
 }
 export const hueIn = ({ servers }: Stock, id: string): Hue => {
   const server = servers.find((one) => one.id === id);

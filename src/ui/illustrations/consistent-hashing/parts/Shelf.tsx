@@ -12,7 +12,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { Food } from "./Food.tsx";
-import { CAPACITY, fairShare, GOAL, isOverloaded } from "./Props.tsx";
+import { CAPACITY, capacityOf, fairShare, GOAL, isOverloaded } from "./Props.tsx";
 
 interface ShelfProps {
   readonly server: Server;
@@ -35,6 +35,9 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const gained = arrivals.filter(({ open }) => !open).length;
   const isWide = width > 150;
   const items = server.shelf;
+  // Sent copies are counted separately, because their new owner may be counting them too.
+  const sent = isWide && gained === 0 ? items.filter(({ isSent }) => isSent).length : 0;
+  const tally = sent > 0 ? `${server.count - sent} (+${sent} sent)` : server.count;
   const hasSlots = isWide && !!facts.keys[0]?.emblem;
   const isOver = !server.hasLeft && isOverloaded(server, facts, isChallenge);
   // In the final challenge, a cracked shelf sags into the labels below it, and its own arrivals are what matter.
@@ -71,7 +74,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         text={
           isGone || isLeaving
             ? `${server.id} ${isGone ? "left" : "leaves"}`
-            : `${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : server.count}`
+            : `${server.id}${isWide ? " has" : ":"} ${isHidden ? "?" : tally}`
         }
         hue={hue}
         look={isGone || isLeaving ? "open" : "solid"}
@@ -101,7 +104,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
       {hasSlots &&
         !isGone &&
         !isCracked &&
-        Array.from({ length: CAPACITY }, (_, i) => (
+        Array.from({ length: isChallenge ? GOAL : CAPACITY }, (_, i) => (
           <rect
             key={i}
             x={5 + size * i}
@@ -155,6 +158,16 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             strokeWidth={2.5}
             style={{ stroke: color("ink") }}
           />
+          <Explained
+            as="Limit: a server whose bar passes this line is overloaded"
+            forChild="Red line: more books than this is too many"
+          >
+            <path
+              d={`M${lengthOf(capacityOf(facts))} ${board} v-24`}
+              strokeWidth={2.5}
+              style={{ stroke: color("bad") }}
+            />
+          </Explained>
           {isWide && (
             <Text
               x={lengthOf(fairShare(facts)) - 2}

@@ -85,9 +85,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   const { points, occupied, servers, headline, only } = facts;
   // The child's question about the mango comes before the beat that adds the other keys.
   const placed =
-    only && !(isForChild && only.length > 0)
-      ? facts.keys.filter(({ id }) => only.includes(id))
-      : facts.keys;
+    only && !isForChild ? facts.keys.filter(({ id }) => only.includes(id)) : facts.keys;
   // The picture of replicas is about one key.
   const keys =
     facts.replicas.length > 0 ? placed.filter(({ id }) => id === facts.lookup?.key) : placed;
@@ -109,8 +107,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   // On the clock face, a plate goes outside, where it can't cover a number.
   const depthOf = (track: number) => (isClock ? orbit + 0.85 * plate : outer - track * plate);
   // During a decision, the headline would be about the previous change, or would give away the answer.
-  const hasHeadline =
-    only?.length !== 0 && !(isClock && !isWide) && !hidesLookup && !(isForChild && facts.lookup);
+  const hasHeadline = !(isClock && !isWide) && !hidesLookup && !(isForChild && facts.lookup);
   // A large move is a failure only if it leaves a key unavailable or a server overloaded.
   const isBad =
     headline.severity === "bad" &&
