@@ -163,6 +163,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     const isShort = !isLocal && [a, b].includes("n2");
     // A stacked run's link is too short for a note to stay clear of a handle or a wall.
     const hasEnvelopes = arc === 0 && !isLocal && (delay !== undefined || isCut(a, b));
+    // On a phone, a guest's note doesn't fit below a board's claims or its warning.
+    const isCramped = width < 500 && (isVan || nodeOf(a)?.view.severity === "warning");
     const placeOf = (one: Traveler) => {
       const usual = hasEnvelopes ? 0.08 : arc > 0 ? 0.14 : 0.25;
       const margin = isLocal || (isShort && causesFor(one)) ? 0.32 : usual;
@@ -197,7 +199,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           const isCrossing = notes.some(
             (other) => other.from !== one.from && Math.abs(placeOf(other)[0] - x) < 6.2 * size,
           );
-          if (isLocal && (arc === 0 || (isVan && width < 500) || (held && a === "n3")))
+          if (isLocal && (arc === 0 || isCramped || (held && a === "n3")))
             return <circle key={one.id} cx={x} cy={y} r={6} style={{ fill: tint(hue, 1) }} />;
           if (hasEnvelopes) return <Envelope key={one.id} x={x} y={y} hue={hue} />;
           const reach =

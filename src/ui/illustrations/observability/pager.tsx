@@ -109,7 +109,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       <Text
         x={width - 3 * size}
-        y={ground - MAX_RATE * unit - 1.9 * size}
+        y={ground - MAX_RATE * unit - 1.2 * size - 16}
         text={`Alert\nabove ${limit}×`}
         size={size}
       />

@@ -418,7 +418,7 @@ function Network({
               hue={hue}
               look="solid"
               size={isWide ? 15 : 13}
-              max={90}
+              max={!isWide && label.startsWith("rejected") ? 64 : 90}
             />
           </g>
         );

@@ -53,12 +53,14 @@ export function FanWithPhone({ fan, audience, size, isHidden = false, isCrowded 
   const isTelling = state === "infective";
   const mood = isHidden ? "neutral" : moodFor(fan, audience);
   const look = isTelling ? "solid" : state === "removed" || isHidden ? "soft" : "open";
+  // The outline has to clear the longest name, even around a small fan.
+  const reach = Math.max(0.62 * size, 22);
   return (
     <Clickable
       subject={{ type: "node", id }}
-      x={-0.62 * size}
+      x={-reach}
       y={-0.6 * size}
-      width={1.24 * size}
+      width={2 * reach}
       height={1.1 * size + 18}
     >
       <ellipse cy={size / 2} rx={size / 2} ry={size / 9} style={{ fill: SHADOW }} />
@@ -99,7 +101,7 @@ export function FanWithPhone({ fan, audience, size, isHidden = false, isCrowded 
           <Mark kind="cross" x={0.45 * size} y={0.1 * size} />
         ))}
       {isCrowded && state === "susceptible" && mood !== "sad" ? (
-        <Text y={size / 2 + 9} text={id} hue="gray" size={13} />
+        <Text y={size / 2 + 8} text={id} hue="gray" size={13} />
       ) : (
         <Chip
           y={size / 2 + 6}

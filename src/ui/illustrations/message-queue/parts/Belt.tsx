@@ -84,11 +84,13 @@ function Countdown({
   hasTimer,
   isAlone,
 }: CountdownProps) {
-  const { isForChild } = useEnvironment();
+  const { actionOn, isForChild } = useEnvironment();
   const left = visibleAt === null || !hasTimer ? null : Math.max(0, visibleAt - time);
   const size = isWide ? 22 : 16;
   const hasSeconds = (isWide || isAlone) && !isForChild;
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
+  // On a phone, the seconds move past the grip of a job that the learner can drag.
+  const hasGrip = FATES.some((label) => actionOn({ type: "choice", label }));
   const count = tries > 1 || (hasTimer && tries === 1 && left === null) ? `try ${tries}` : null;
   return (
     <>
@@ -101,7 +103,7 @@ function Countdown({
         </Explained>
       )}
       {left !== null && hasSeconds && (
-        <Text x={isWide ? -7 : 13} text={seconds} anchor="start" hue="orange" />
+        <Text x={isWide ? -7 : hasGrip ? 38 : 13} text={seconds} anchor="start" hue="orange" />
       )}
       {count && !isForChild && (
         <Text
