@@ -8,6 +8,8 @@ import {
   Chip,
   Clickable,
   color,
+  Envelope,
+  FAINT,
   Head,
   hueOf,
   Link,
@@ -22,6 +24,7 @@ import {
   type Drawing,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../kit/index.ts";
 import { Crack } from "./parts/Things.tsx";
 
@@ -54,9 +57,9 @@ const WIDE = {
 const NARROW = {
   spots: [
     [57, 142],
-    [100, 234],
+    [100, 238],
     [185, 100],
-    [270, 234],
+    [270, 238],
     [313, 142],
   ],
   friend: [26, 34],
@@ -104,6 +107,33 @@ function Replica({ id, layout: { body, size } }: { id: string; layout: Layout })
         );
       })}
     </Machine>
+  );
+}
+
+interface LongLinkProps extends Record<"from" | "to", Point>, Record<"a" | "b", string> {
+  readonly messages: readonly Traveler[];
+}
+
+/** Draws a link from a client to a distant replica. Its scissors stay near the client, where no replica hides them. */
+function LongLink({ a, b, from, to, messages }: LongLinkProps) {
+  const isCut = useEnvironment().isCutEitherWay(a, b);
+  const joint = along(from, to, 0.44);
+  return (
+    <>
+      <path
+        d={`M${joint.join(" ")} L${to.join(" ")}`}
+        strokeWidth={2}
+        strokeDasharray={isCut ? "3 6" : undefined}
+        style={{ stroke: isCut ? color("bad") : FAINT }}
+      />
+      <Link {...{ a, b, from }} to={joint} />
+      {messages
+        .filter((one) => [a, b].every((id) => one.from === id || one.to === id))
+        .map(({ id, from: sender, progress, value }) => {
+          const [x, y] = along(from, to, sender === a ? progress : 1 - progress);
+          return <Envelope key={id} x={x} y={y} hue={value ? hueOf(value) : "blue"} />;
+        })}
+    </>
   );
 }
 
@@ -170,6 +200,19 @@ function Picture({ facts, width, height, messages }: PictureProps<Cluster>) {
     ...FRIENDS.flatMap((id, i) => (facts.targets[i] ? [[id, facts.targets[i]] as const] : [])),
   ];
   const flying = messages.filter(({ fate, label }) => fate === "flying" && label !== "Heartbeat");
+  // On a phone, the replicas on each side almost touch, so their link goes on top, where a tap can reach it.
+  const isShort = ([a, b]: readonly [string, string]) =>
+    !isWide && ids.includes(a) && Math.abs(at(a)[0] - at(b)[0]) < 50;
+  const drawLink = ([a, b]: readonly [string, string], inset: number) => {
+    const [from, to] = [along(at(a), at(b), inset), along(at(a), at(b), 1 - inset)];
+    const isLong =
+      !isWide && !ids.includes(a) && Math.hypot(to[0] - from[0], to[1] - from[1]) > 150;
+    return isLong ? (
+      <LongLink key={a + b} {...{ a, b, from, to }} messages={flying} />
+    ) : (
+      <Link key={a + b} {...{ a, b, from, to }} messages={flying} hasLabel={false} />
+    );
+  };
   const counts = FRIENDS.flatMap((id, i) => {
     const count = facts.counts[id];
     if (!count || facts.mode !== "CP") return [];
@@ -199,19 +242,13 @@ function Picture({ facts, width, height, messages }: PictureProps<Cluster>) {
           to={[width / 2 - lean * crack.bottom, floor - 4]}
         />
       )}
-      {links.map(([a, b]) => (
-        <Link
-          key={a + b}
-          {...{ a, b, from: along(at(a), at(b), 0.1), to: along(at(a), at(b), 0.9) }}
-          messages={flying}
-          hasLabel={false}
-        />
-      ))}
+      {links.filter((link) => !isShort(link)).map((link) => drawLink(link, 0.1))}
       {ids.map((id) => (
         <At key={id} x={at(id)[0]} y={at(id)[1]}>
           <Replica id={id} layout={layout} />
         </At>
       ))}
+      {links.filter(isShort).map((link) => drawLink(link, 0.37))}
       {FRIENDS.map((id, i) => (
         <At key={id} x={at(id)[0]} y={at(id)[1]}>
           <Clickable
