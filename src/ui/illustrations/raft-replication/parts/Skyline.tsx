@@ -219,7 +219,9 @@ export function Banner(props: Omit<SkylineProps, "from">) {
         ) : (
           <At key={client.id} x={19} y={(0.26 + 0.48 * i) * height}>
             <LabNode id={client.id} x={-17} y={-15} width={34} height={30}>
-              <Head id={client.id} mood={moodOf(client)} size={28} />
+              <g data-person={client.id}>
+                <Head id={client.id} mood={moodOf(client)} size={28} />
+              </g>
             </LabNode>
             {client.says !== null && (
               <Bubble x={15} side="right" text={client.says} hue={HUES[client.state]} size={13} />
