@@ -413,8 +413,8 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
+  "zab/adopt": ["4.7", "Adopt C’s", "Next crash", "Adopt B’s"],
   "zab/entries": ["6.2", "Lose Alice’s result", "Replay Alice’s request"],
-  "zab/five-booths": ["4.7", "Add C", "Add D", "Take over"],
   "zab/watches": [
     "8.2",
     ["Carol’s watch", "lock-2"],
