@@ -160,6 +160,8 @@ export const scenario = lesson({
     ),
     Compensate: "Canceling",
     "Refunded.": "Oh well.",
+    "Undo Airline": "Undo seat",
+    "Undo Hotel": "Undo room",
     "A repeat!": "You again?",
     "left behind": "wasted",
     "bookings left behind": "wasted bookings",
