@@ -138,13 +138,11 @@ test("a pasted history with a violation is reported with its operations and line
   await expect(check.model("Sequential")).toHaveAccessibleName("Sequential: yes");
   // Clicking an operation in the proof of the violation selects its line in the history's text.
   await check.evidence.getByRole("button", { name: /line 6/ }).click();
-  await expect
-    .poll(() =>
-      check.field.evaluate((field: HTMLTextAreaElement) =>
-        field.value.slice(field.selectionStart, field.selectionEnd),
-      ),
-    )
-    .toBe(STALE.split("\n")[5]);
+  expect(
+    await check.field.evaluate((field: HTMLTextAreaElement) =>
+      field.value.slice(field.selectionStart, field.selectionEnd),
+    ),
+  ).toBe(STALE.split("\n")[5]);
 });
 
 test("a dropped file is loaded, and an oversized one leaves the current history in place", async ({

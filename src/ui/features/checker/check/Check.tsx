@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import { HistoryCheck } from "../../../store/history-check.ts";
 import { useLab, usePage } from "../../../components/lab-context.ts";
+import { selectLine } from "../../../components/select-line.ts";
 import { openedHistory } from "../../../store/opened-history.ts";
 
 import styles from "./Check.module.css";
@@ -57,10 +58,9 @@ export function Check() {
   );
 }
 
-/** Selects a line of the text area and scrolls it into view. `line` is 1-based. */
+/** Selects a line of the history, and leaves the focus on the control that asked for it. */
 function showLine(field: HTMLTextAreaElement, line: number): void {
-  const lines = field.value.split("\n");
-  const start = lines.slice(0, line - 1).reduce((sum, text) => sum + text.length + 1, 0);
-  field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-  field.scrollTop = (field.scrollHeight / lines.length) * (line - 3);
+  const focused = document.activeElement as HTMLElement | SVGElement | null;
+  selectLine(field, line);
+  focused?.focus({ preventScroll: true });
 }

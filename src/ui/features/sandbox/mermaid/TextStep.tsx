@@ -2,6 +2,7 @@ import { FolderOpen } from "lucide-react";
 import { useEffect, useId, useRef } from "react";
 import { useStore } from "zustand";
 import { Button } from "../../../components/Button.tsx";
+import { selectLine } from "../../../components/select-line.ts";
 import { LoadError } from "../../../components/LazyBoundary.tsx";
 import { importer, review, reviewFile, setText } from "./importer.ts";
 import styles from "./Mermaid.module.css";
@@ -90,13 +91,4 @@ export function TextStep() {
       </footer>
     </>
   );
-}
-
-/** Selects a line and scrolls it into view. `line` starts at 1. */
-function selectLine(field: HTMLTextAreaElement, line: number): void {
-  const lines = field.value.split("\n");
-  const start = lines.slice(0, line - 1).reduce((sum, { length }) => sum + length + 1, 0);
-  field.focus();
-  field.setSelectionRange(start, start + (lines[line - 1]?.length ?? 0));
-  field.scrollTop = (field.scrollHeight * line) / lines.length - field.clientHeight / 2;
 }
