@@ -75,6 +75,6 @@ export function withMinutes(lesson: SceneLesson): SceneLesson {
   const minutes = estimateMinutes(lesson);
   const required = lesson.scenes.filter(({ isOptional }) => !isOptional);
   const optionalMinutes = minutes - estimateMinutes({ ...lesson, scenes: required });
-  const length = { minutes, ...(optionalMinutes > 0 && { optionalMinutes }) };
+  const length = { minutes, ...(optionalMinutes > 1 && { optionalMinutes }) };
   return { ...lesson, opening: { ...lesson.opening, ...length } };
 }

@@ -63,7 +63,7 @@ export interface Opening {
   readonly caption: string;
   /** The time that reading and watching take, without the exercises. */
   readonly minutes: number;
-  /** How many of those minutes the optional scenes take. It's missing if that's none. */
+  /** How many of those minutes the optional scenes take. It's missing if that's a minute or less. */
   readonly optionalMinutes?: number;
   readonly problem: Html;
   /** Who takes part. `nodes` is empty for something that isn't a node, such as a stored value. */

@@ -120,7 +120,7 @@ function Picture({ width, height }: PictureProps<null>) {
             anchor="start"
             text={
               adopted === null
-                ? `Crash ${round + 1} of ${TAKEOVERS.length}: ${takeover.crashed} was the leader.\nAlice gets the next seat sold.`
+                ? `Crash ${round + 1} of ${TAKEOVERS.length}: ${takeover.crashed} was the leader.\nAlice will buy the next seat.`
                 : VERDICTS[round]![isRight ? "right" : "wrong"]
             }
             hue={adopted === null ? undefined : isRight ? "good" : "bad"}
