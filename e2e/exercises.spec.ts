@@ -414,6 +414,7 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/multi-paxos?scene=3.exercise");
   const copy = reader.text.getByRole("button", { name: "booking reaches C" });
+  const confirmation = reader.text.getByRole("button", { name: "A confirms" });
   const timeline = page.getByRole("slider", { name: "Time" });
   const cutAndFinish = async (): Promise<void> => {
     await lab.button("Link from A to C: cut link").click();
@@ -438,9 +439,11 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await copy.click();
   await expect(copy).toHaveAccessibleName(/\(happened\)$/);
   await expect(reader.button("Try again")).toBeEnabled();
-  await expect(reader.caption).toHaveText("Coming up: Alice’s seat is confirmed.");
+  await expect(reader.caption).toHaveText("Coming up: A confirms Alice’s seat.");
+  await confirmation.click();
+  await expect(confirmation).toHaveAccessibleName(/\(happened\)$/);
   await cutAndFinish();
-  await expect(reader.caption).toContainText("When did it get there?");
+  await expect(reader.caption).toContainText("Which message do you have to stop?");
   expect(await axeViolations(page)).toEqual([]);
 
   // A move in the past replaces the later one, and the exercise's own crash still happens.
@@ -450,9 +453,11 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
       slider.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true }));
   });
   await expect(page.getByRole("timer")).toHaveText(/^1\.00\ss$/);
+  await copy.click();
+  await expect(copy).toHaveAccessibleName(/\(happened\)$/);
   await cutAndFinish();
   await expect(reader.caption).toHaveText("Solved!");
-  await expect(copy).toHaveAccessibleName(/\(didn’t happen then\)$/);
+  await expect(confirmation).toHaveAccessibleName(/\(didn’t happen then\)$/);
   await expect(reader.text.getByRole("button", { name: "You cut" })).toHaveCount(1);
   await expect(reader.text.getByRole("button", { name: "(goal)" })).toContainText(
     await reader.named(scenesOf("multi-paxos").scenes[2]!.turn!.win!),
