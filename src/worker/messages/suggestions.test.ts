@@ -1,9 +1,8 @@
 import { expect, test } from "vitest";
-import type { Manifest } from "./manifest.ts";
 import { namesMissingNode } from "./suggestions.ts";
 
 const cast = {
-  nodes: [{ id: "b1" }] as unknown as Manifest["nodes"],
+  nodes: [{ id: "b1", kind: "broker", place: { x: 0, y: 0 } }],
   names: { broker: "Broker", b1: "Broker 1", b2: "Broker 2" },
 };
 const isStale = (student: string): boolean =>
