@@ -14,7 +14,7 @@ test("only D’s envelopes put Rome first", () => {
 
 test("only D can prove what it was told", () => {
   expect(stamps(closeUp("evidence", "5-no-commit", 1.29))).toEqual([
-    "nothing",
+    undefined,
     "no proof",
     "has proof",
   ]);

@@ -68,6 +68,11 @@ test("the attack’s picture switches to the roads once the gold is split", () =
   expect(figure("attack", "5-no-commit", 2.6)).toMatchObject({ name: "pbft/roads" });
 });
 
+test("a bank that is only behind doesn’t count as a split", () => {
+  expect(figure("roads", "5-commit", 2.9)).toMatchObject({ facts: { isSplit: false } });
+  expect(figure("roads", "5-no-commit", 2.9)).toMatchObject({ facts: { isSplit: true } });
+});
+
 test("all four requests count while the pre-prepares are still in flight", () => {
   expect(figure("pattern", "1-three-phases", 1.15)).toMatchObject({
     facts: { phases: [{ hops: { length: 4 } }, { hops: [] }, {}, {}, {}] },

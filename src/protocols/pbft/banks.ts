@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the banks and of one request's messages. */
 import {
   figureMetric,
+  fixedPicture,
   formatValue,
   nodeSelectors,
   ruleOn,
@@ -64,7 +65,7 @@ export interface Banks {
   readonly wait?: { readonly asked: Micros; readonly answered?: Micros };
 }
 
-export interface Roads extends Pick<Banks, "banks" | "hidesLiars"> {
+export interface Roads extends Pick<Banks, "banks" | "hidesLiars" | "isSplit"> {
   readonly cities: readonly [string, string];
 }
 
@@ -158,36 +159,26 @@ export function banksIn(
   };
 }
 
-const roadsIn = (world: World, look: Omit<Roads, "banks">): Illustration<Roads> => ({
-  type: "illustration",
-  name: "pbft/roads",
-  title: "Where does the gold go?",
-  facts: { banks: banksIn(world, false).facts.banks, ...look },
-});
-
-const splitIn = (world: World) => roadsIn(world, { cities: ["Rome", "Oslo"], hidesLiars: true });
-const heistIn = (world: World) => roadsIn(world, { cities: ["Atlantis", "Oslo"] });
-
-const honestBanks = (id: string, look: Pick<Banks, "detail" | "between" | "phase">) =>
-  figureMetric(id, (world) => banksIn(world, false, { ...look, hidesLiars: true }));
-
-export interface Example {
-  readonly topic: "headcount" | "mac";
+function roadsIn(world: World, cities: Roads["cities"], hidesLiars = true): Illustration<Roads> {
+  const { banks, isSplit } = banksIn(world, false).facts;
+  return {
+    type: "illustration",
+    name: "pbft/roads",
+    title: "Where does the gold go?",
+    facts: { banks, isSplit, cities, hidesLiars },
+  };
 }
 
-const example = (topic: Example["topic"], title: string) =>
-  figureMetric(topic, (): Illustration<Example> => ({
-    type: "illustration",
-    name: "pbft/examples",
-    title,
-    facts: { topic },
-  }));
+const splitIn = (world: World) => roadsIn(world, ["Oslo", "Rome"]);
+const heistIn = (world: World) => roadsIn(world, ["Atlantis", "Oslo"]);
+
+const honestBanks = (id: string, look: Pick<Banks, "detail" | "between" | "phase" | "follows">) =>
+  figureMetric(id, (world) => banksIn(world, false, { ...look, hidesLiars: true }));
 
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
-  figureMetric("logs", (world) => banksIn(world, false, { detail: "logs" })),
-  figureMetric("votes-on-read", (world) => banksIn(world, false, { detail: "votes", follows: 2 })),
-  honestBanks("honest-logs", { detail: "logs" }),
+  honestBanks("logs", { detail: "logs" }),
+  honestBanks("votes-on-read", { detail: "votes", follows: 2 }),
   honestBanks("votes", { detail: "votes" }),
   honestBanks("banks", { detail: "views" }),
   honestBanks("c-and-d", { detail: "views", between: ["r2", "r3"] }),
@@ -206,12 +197,11 @@ export const towns = [
     name: "pbft/teller",
     title: "What has r3 heard?",
   })),
-  example("headcount", "Two quorums that overlap as little as possible"),
-  example("mac", "Did A really write this?"),
-  figureMetric("bern-or-lima", (world) => roadsIn(world, { cities: ["Bern", "Lima"] })),
-  figureMetric("first-split", (world) =>
-    roadsIn(world, { cities: ["Oslo", "Rome"], hidesLiars: true }),
-  ),
+  fixedPicture("headcount", {
+    name: "pbft/headcount",
+    title: "Two quorums that overlap as little as possible",
+  }),
+  figureMetric("bern-or-lima", (world) => roadsIn(world, ["Bern", "Lima"], false)),
   figureMetric("roads", splitIn),
   figureMetric("heist", heistIn),
   figureMetric("convoy", (world) => ({ ...heistIn(world), name: "pbft/convoy" })),

@@ -41,7 +41,7 @@ export const evidence = figureMetric("evidence", (world) => {
       }
       return slot
         ? { title, emblem: "envelope", tokens: [chip(nameOf(slot.digest))], stamp: "no proof" }
-        : { title, value: "?", state: "open", stamp: "nothing" };
+        : { title, value: "?", state: "open" };
     });
   return { type: "cards", title: "Who knows what about #1?", rows: [{ cards }] };
 });

@@ -147,7 +147,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             rx={6}
             style={{ fill: SCENERY.sand, stroke: color("gray") }}
           />
-          <Text x={26} y={road} anchor="start" text={`${street.length} replicas`} />
+          <Text x={26} y={road} anchor="start" text={`${street.length} banks`} />
           <Handle setting="set replicas" at={(count) => [10 + room * count, road]} isBare />
         </>
       )}

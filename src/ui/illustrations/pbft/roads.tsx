@@ -12,6 +12,7 @@ import {
   Scenery,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -29,6 +30,7 @@ const shownBanks = ({ banks, hidesLiars }: Roads): Roads["banks"] =>
 function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
   const { cities, hidesLiars } = facts;
   const banks = shownBanks(facts);
+  const visible = banks.filter(({ isLiar }) => !(hidesLiars && isLiar));
   const { nodeOf, isForChild, you } = useEnvironment();
   const isWide = width > 500;
   const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
@@ -46,7 +48,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
   const cityX = (name: string) => width * shares[cities[0] === name ? 0 : 1]!;
   const [legEnd, legStart] = [cityX(cities[0]) + 22 * scale, cityX(cities[1]) - 22 * scale];
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
-  const isSplit = !isForChild && cities.every((name) => banks.some(({ gold }) => gold === name));
+  const isSplit = !isForChild && facts.isSplit;
+  const reunion = cities.find((name) => visible.every(({ gold }) => gold === name));
   const indexOf = (id: string): number => banks.findIndex((bank) => bank.id === id);
   // The letters about #1 travel to the banks that haven't shipped yet.
   const letters = messages.filter(
@@ -55,7 +58,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
       fate === "flying" &&
       label.includes(" #1 ") &&
       indexOf(from) >= 0 &&
-      facts.banks[indexOf(to)]?.gold === null,
+      visible.some(({ id, gold }) => id === to && gold === null),
   );
   return (
     <g>
@@ -78,7 +81,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
           : `M${xOf(i)} ${door} V${gate - 22 * scale} Q${xOf(i)} ${gate + 8} ${cityX(gold)} ${ground - 16 * scale}`;
         return (
           <g key={id} fill="none">
-            <path d={road} strokeWidth={9 * scale} style={{ stroke: SCENERY.metal }} />
+            <path
+              d={road}
+              strokeWidth={9 * scale}
+              style={{ stroke: facts.isSplit ? tint(hueOf(gold), 0.5) : SCENERY.metal }}
+            />
             <path d={road} strokeWidth={2} strokeDasharray="8 10" style={{ stroke: SURFACE }} />
           </g>
         );
@@ -180,10 +187,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
           <Bubble y={-12 * scale} text={`${cities[1]},\nplease!`} size={13} />
         </At>
       )}
-      {banks.every(({ gold }) => gold === cities[0]) && !isHeist && (
-        <At x={44} y={sidewalk}>
-          <Person id="c2" mood="happy" size={22 * scale} />
-          <Bubble y={-12 * scale} text={"It’s all\nhere!"} hue="good" size={13} />
+      {reunion && !isHeist && (
+        <At x={reunion === cities[0] ? 44 : width - 44} y={sidewalk}>
+          <Person id={reunion === "Oslo" ? "c1" : "c2"} mood="happy" size={22 * scale} />
+          <Bubble
+            y={-12 * scale}
+            text={isForChild ? "Hooray!" : "It’s all\nhere!"}
+            hue="good"
+            size={13}
+          />
         </At>
       )}
       {(isHeist || isSplit) && (

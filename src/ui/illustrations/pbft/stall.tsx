@@ -48,6 +48,8 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
   const edges = [proposed, heard, prepared, undefined].map((at) =>
     at === undefined ? waited : Math.min(waited, at - arrived!),
   );
+  // Three phases take three hops, whether or not the backups wait that long.
+  const needed = hasBegun && heard !== undefined ? edges[0]! + 3 * (heard - proposed) : 0;
   const isServed = banks.filter(({ gold }) => gold !== null).length > 1;
   const hue = isLate === undefined ? "gray" : isLate ? "bad" : "good";
   const box = (from: number, to: number, y: number) => ({
@@ -105,6 +107,14 @@ function Picture({ facts, width, height, time }: PictureProps<Stall>) {
       <rect {...box(0, Math.min(stall, waited), rows[0])} style={{ fill: color("orange") }} />
       {hasBegun && (
         <>
+          {isLate && needed > waited && (
+            <rect
+              {...box(waited, Math.min(needed, SPAN), rows[0])}
+              strokeWidth={2}
+              strokeDasharray="5 4"
+              style={{ fill: tint("blue"), stroke: color("blue") }}
+            />
+          )}
           {PHASES.map((name, i) => {
             const area = box(edges[i]!, edges[i + 1]!, rows[0]);
             const text = measure(name, font) + 2 < area.width ? name : String(i + 1);

@@ -201,13 +201,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
             <g>
               <At y={seals}>
                 <Seals
-                  name={
-                    hasCertificate
-                      ? request === "read" && number
-                        ? `read${number}`
-                        : ticket
-                      : `votes${number}`
-                  }
+                  name={hasCertificate ? ticket : `votes${number}`}
                   tally={bank.prepares}
                   primary={proposal?.by}
                   isTicket={hasCertificate}

@@ -100,15 +100,13 @@ export function Vault({ isOpen }: { readonly isOpen: boolean }) {
   return (
     <g {...OUTLINE} style={{ fill: SCENERY.metal }}>
       <circle r={28} style={{ fill: SCENERY.stone }} />
-      <circle r={22} style={{ fill: isOpen ? tint("ink", 0.6) : SCENERY.metal }} />
-      {isOpen ? (
-        <ellipse cx={32} rx={8} ry={23} />
-      ) : (
-        <>
-          <path d="M-15 0 H15 M-7.5 -13 L7.5 13 M7.5 -13 L-7.5 13" strokeWidth={3} />
-          <circle r={6} style={{ fill: "var(--star)" }} />
-        </>
-      )}
+      <circle r={22} style={{ fill: isOpen ? SURFACE : SCENERY.metal }} />
+      {isOpen && <path d="M-20 -7 H20 M-20 8 H20" />}
+      <g transform={isOpen ? "translate(36 0) scale(0.6 1)" : undefined}>
+        {isOpen && <circle r={23} />}
+        <path d="M-15 0 H15 M-7.5 -13 L7.5 13 M7.5 -13 L-7.5 13" strokeWidth={3} />
+        <circle r={6} style={{ fill: "var(--star)" }} />
+      </g>
     </g>
   );
 }

@@ -4,11 +4,9 @@ import {
   At,
   Chip,
   Clickable,
-  Emblem,
   Envelope,
   Explained,
   Mark,
-  useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -45,7 +43,6 @@ export function Letter({
   const { id, label, fate } = message;
   const hue = hueOfLetter(message);
   const [x, y] = along(from, to, fraction, bend);
-  const isTarget = useEnvironment().actionOn({ type: "message", id }) !== null;
   const reach = hasLabel ? 46 : 17;
   return (
     <At x={hasLabel && fate !== "lost" ? clearOfBanks(x, width) : x} y={y}>
@@ -61,9 +58,6 @@ export function Letter({
           />
         ) : (
           <Envelope hue={hue} size={24} />
-        )}
-        {label === "Atlantis" && (hasLabel || isTarget) && (
-          <Emblem name="lobster" y={hasLabel ? -26 : -17} size={hasLabel ? 32 : 22} />
         )}
         {isRefused && (
           <Explained
