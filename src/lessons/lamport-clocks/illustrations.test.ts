@@ -25,8 +25,16 @@ test("a path leads from a to e", () => {
 });
 
 test("the crashed Rosa doesn’t clear Paula’s second deposit", () => {
-  expect(figureOf(play(scenario, "7-wait.txt", 2), "safe")).toMatchObject({
+  expect(figureOf(play(scenario, "7-wait.txt", 2.4), "safe")).toMatchObject({
     facts: { queue: { peers: [{ clears: 3 }, { ts: 5, clears: 2 }] } },
+  });
+});
+
+test("only the coupon and her own ack move Paula’s counter", () => {
+  const at = (seconds: number) => figureOf(play(scenario, "7-wait.txt", seconds), "acknowledged");
+  expect(at(1.59)).toMatchObject({ facts: { banks: [{ clock: 1 }, {}, {}] } });
+  expect(at(1.68)).toMatchObject({
+    facts: { banks: [{ clock: 5 }, {}, {}], queue: { replier: "p" } },
   });
 });
 

@@ -16,7 +16,7 @@ import {
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
 import {
-  blockedQueueAt,
+  acknowledgedQueueAt,
   labBanks,
   piggyBanks,
   race,
@@ -99,6 +99,8 @@ export const scenario = lesson({
   childNames: {
     counter: "number",
     stamp: "no.",
+    "Receive event": "Read",
+    "Send event": "Write",
     message: "card",
     Message: "Card",
     ack: "got it",
@@ -136,7 +138,7 @@ export const scenario = lesson({
     labBanks,
     targetBanks,
     sortedQueueAt("q"),
-    blockedQueueAt("q"),
+    acknowledgedQueueAt("q"),
     ...trailPictures,
     rig,
     tube,

@@ -43,6 +43,8 @@ export interface Queue {
   readonly entries: readonly Entry[];
   /** Each peer's latest timestamp, and how many of the entries it clears. */
   readonly peers: readonly { readonly id: NodeId; readonly ts: number; readonly clears: number }[];
+  /** The peer whose counter and incoming updates are shown too. */
+  readonly replier?: NodeId;
 }
 
 export interface Banks {
@@ -172,14 +174,14 @@ export const sortedQueueAt = (id: NodeId) =>
     pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id }),
   );
 
-/** Introduces the queue with only the first peer's bar. */
-export const blockedQueueAt = (id: NodeId) =>
-  figureMetric("blocked", (world): Illustration<Banks> | null => {
-    const picture = pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id });
+/** Shows the same queue, and how the first peer acknowledges the last one's update. */
+export const acknowledgedQueueAt = (id: NodeId) =>
+  figureMetric("acknowledged", (world): Illustration<Banks> | null => {
+    const picture = pictureOf(world, "Everyone answers every update", { owner: id });
     if (!picture?.facts.queue) return null;
     const { queue } = picture.facts;
-    const peers = queue.peers.slice(0, 1);
-    return { ...picture, facts: { ...picture.facts, queue: { ...queue, peers } } };
+    const replier = queue.peers[0]!.id;
+    return { ...picture, facts: { ...picture.facts, queue: { ...queue, replier } } };
   });
 
 export const tube = figureMetric("tube", (world) => {

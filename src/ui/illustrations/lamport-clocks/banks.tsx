@@ -68,8 +68,8 @@ function Room(props: Props) {
   const { counter, people, size, xOf } = placesOf(props);
   const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
-  // The outer wire is left out beside a queue, where only the mail to the queue's owner is drawn.
-  if (!props.facts.queue)
+  // The outer wire is left out beside a queue, where only the mail to its owner and its replier is drawn.
+  if (!props.facts.queue || props.facts.queue.replier)
     wires.push(`M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`);
   return (
     <>
@@ -147,6 +147,10 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
     !isDown &&
     !isInLab &&
     (queue ? you === id : !props.facts.mail.some(({ operation }) => operation));
+  const isReplier = queue?.replier === id;
+  const hasAcknowledged = props.messages.some(
+    ({ from, label }) => from === id && label.startsWith("ack"),
+  );
   const state = isDown ? (isForChild ? " (asleep)" : " (crashed)") : you === id ? " (you)" : "";
   return (
     <>
@@ -175,8 +179,15 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           size={isLarge ? 20 : 13}
         />
       )}
-      {queue?.owner === id && you === null && !isDown && (
+      {queue?.owner === id && !queue.replier && you === null && !isDown && (
         <Bubble y={people - size / 2 - 2} text={thoughtOf(queue)} size={isLarge ? 17 : 13} />
+      )}
+      {isReplier && hasAcknowledged && (
+        <Bubble
+          y={people - size / 2 - 2}
+          text={`Receive event: ${bank.clock - 1}\nSend event: ${bank.clock}`}
+          size={isLarge ? 17 : 13}
+        />
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
         <Piggy
@@ -201,7 +212,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {queue && you === null && !isDown && !isForChild && (
+      {isReplier && (
         <At x={isLarge ? -76 : -45} y={counter - 86 * piggy} scale={isLarge ? 0.8 : 0.55}>
           <Counter text={String(bank.clock)} hue={hueFor(id)} />
         </At>
@@ -215,7 +226,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   );
 }
 
-/** Draws the updates in flight, or everything that is heading for the queue's owner. The first on each route is open. */
+/** Draws the updates in flight, or the mail that matters to the queue. The first on each route is open. */
 function Mail(props: Props) {
   const { banks, mail, queue } = props.facts;
   const { isLarge } = placesOf(props);
@@ -231,7 +242,8 @@ function Mail(props: Props) {
         (props.deciding === null || queue.entries.length > 1));
     // A role-play leaves out the acks that are off its axis, because they don't affect any decision.
     if (you !== null && content && !content.operation && content.ts > MAX_HEARD) return [];
-    const matters = isShown && (!queue || message.to === queue.owner);
+    const isForReplier = message.to === queue?.replier && content?.operation;
+    const matters = isShown && (!queue || message.to === queue.owner || isForReplier);
     return content && matters && message.fate === "flying" ? [{ ...message, ...content }] : [];
   });
   const isFirstOnRoute = ({ id, from, to }: Traveler) =>
@@ -277,15 +289,6 @@ function Mail(props: Props) {
               style={{ fill: EDGE }}
             />
           </Token>
-        ) : queue && !operation && you === null ? (
-          <Chip
-            x={isLarge ? 14 * tip : 0}
-            y={isLarge ? -10 : 2}
-            text={isLarge ? `then ack ${ts}` : `ack ${ts}`}
-            hue={hueFor(from)}
-            look="open"
-            size={isLarge ? 15 : 13}
-          />
         ) : (
           <Envelope hue={hueFor(from)} />
         )}

@@ -39,7 +39,7 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
         anchor="end"
         text={
           error === 0
-            ? `Exactly $${target}!`
+            ? `$${target}! q wins the tie with r.`
             : `Goal: $${target} ($${Math.abs(error)} ${error < 0 ? "short" : "over"})`
         }
         hue={error === 0 ? "good" : "warning"}

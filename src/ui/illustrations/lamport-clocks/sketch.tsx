@@ -8,6 +8,8 @@ import {
   Envelope,
   ExampleTag,
   Explained,
+  FAINT,
+  Panel,
   SCENERY,
   shade,
   SURFACE,
@@ -20,7 +22,7 @@ import {
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Grab } from "../kit/Grab.tsx";
-import { Friend } from "./parts/Friend.tsx";
+import { Face, Friend } from "./parts/Friend.tsx";
 import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
 import { stonesOf, targetsIn, type Move, type SketchedStone } from "./parts/sketch-moves.ts";
@@ -30,6 +32,7 @@ import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 const PEOPLE = ["p", "q", "r"];
 const MAX_MOVES = 4;
 const GOALS = { path: "Path from 2 to 4", concurrent: "No path" } as const;
+const VERDICTS = { path: "2 happened before 4", concurrent: "2 and 4 are concurrent" } as const;
 /** The park needs only its people, because the picture draws its own stones. */
 const EMPTY_PARK: TrailProps["facts"] = {
   labels: "stamps",
@@ -44,7 +47,8 @@ const EMPTY_PARK: TrailProps["facts"] = {
 function statusOf(stones: readonly SketchedStone[], left: number, isDone: boolean): string {
   const { goal } = targetsIn(stones);
   const last = stones.at(-1);
-  const next = isDone ? "" : "\nClear it, and draw the other one.";
+  if (isDone && goal !== null) return "The numbers are the same.\nOnly the paths differ.";
+  const next = "\nClear it, and draw the other one.";
   if (goal === "path") return `r’s 2 happened before p’s 4.${next}`;
   if (goal === "concurrent") return `r’s 2 and p’s 4 are concurrent.${next}`;
   if (!last) return "Drag from a + to another trail.";
@@ -65,11 +69,87 @@ function Ring({ radius }: { readonly radius: number }) {
   );
 }
 
+interface FinishedProps {
+  readonly title: string;
+  readonly stones: readonly SketchedStone[];
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws a small copy of a diagram that reached its goal. */
+function Finished({ title, stones, width, height }: FinishedProps) {
+  const [radius, face, font] = width > 250 ? [15, 38, 19] : [9, 24, 13];
+  const yOf = (id: string) => height * (0.32 + 0.26 * PEOPLE.indexOf(id));
+  const column = (width - face - 20) / MAX_MOVES;
+  const points = stones.map(({ node, move, send }): Point => [
+    face + 12 + column * (move + (send === null ? 0.25 : 0.6)),
+    yOf(node),
+  ]);
+  return (
+    <>
+      <Panel x={0} y={0} width={width} height={height} />
+      <Text x={width / 2} y={0.1 * height} text={title} size={font} />
+      {PEOPLE.map((id) => (
+        <At key={id} y={yOf(id)}>
+          <path d={`M${face} 0 H${width - 6}`} strokeWidth={3} style={{ stroke: FAINT }} />
+          <Face id={id} x={face / 2 + 5} size={face} mood="happy" />
+        </At>
+      ))}
+      <Stones stones={stones} points={points} radius={radius} />
+    </>
+  );
+}
+
+interface StonesProps {
+  readonly stones: readonly SketchedStone[];
+  readonly points: readonly Point[];
+  readonly radius: number;
+}
+
+/** Draws the events and the messages, with gold behind the two target events and any path between them. */
+function Stones({ stones, points, radius }: StonesProps) {
+  const { low, high, path } = targetsIn(stones);
+  return (
+    <g pointerEvents="none">
+      <g style={{ fill: "var(--star)" }}>
+        <polyline
+          points={path.map((i) => points[i]!).join(" ")}
+          strokeWidth={1.3 * radius}
+          style={{ fill: "none", stroke: "var(--star)", opacity: 0.6 }}
+        />
+        {[low, high].map(
+          (i) =>
+            i >= 0 && <circle key={i} cx={points[i]![0]} cy={points[i]![1]} r={1.45 * radius} />,
+        )}
+      </g>
+      {stones.map(
+        ({ send }, i) =>
+          send !== null && (
+            <Arrow
+              key={i}
+              from={points[send]!}
+              to={points[i]!}
+              gap={radius + 2}
+              hue={hueFor(stones[send]!.node)}
+              width={3.5}
+            />
+          ),
+      )}
+      {stones.map(({ node, stamp }, i) => (
+        <g key={i} transform={`translate(${points[i]!.join(" ")})`}>
+          <circle r={radius} strokeWidth={2} style={{ fill: shade(hueFor(node)), stroke: EDGE }} />
+          <Text text={String(stamp)} size={Math.max(13, radius + 2)} fill={SURFACE} />
+        </g>
+      ))}
+    </g>
+  );
+}
+
 function Picture(props: PictureProps<null>) {
   const { width, height } = props;
   const { nameOf } = useEnvironment();
   const [moves, setMoves] = useState<readonly Move[]>([]);
-  const [found, setFound] = useState<readonly string[]>([]);
+  const [found, setFound] = useState<Readonly<Record<string, readonly SketchedStone[]>>>({});
   const [drag, setDrag] = useState<(Move & { readonly tip: Point }) | null>(null);
   const header = width > 500 ? 48 : 42;
   const park = { ...props, facts: EMPTY_PARK, height: height - header, time: 0 };
@@ -84,14 +164,15 @@ function Picture(props: PictureProps<null>) {
   // A drag over another trail already shows its stones and their numbers.
   const stones = stonesOf(drag?.to ? [...moves, drag] : moves);
   const points = stones.map(({ node, move, send }) => placeOf(node, move, send !== null));
-  const { low, high, path, goal: reached } = targetsIn(stones);
-  const isDone = found.length === Object.keys(GOALS).length;
+  const { goal: reached } = targetsIn(stones);
+  const isDone = Object.keys(found).length === Object.keys(GOALS).length;
   const last = moves.at(-1);
 
   function play(next: readonly Move[]): void {
-    const { goal } = targetsIn(stonesOf(next));
+    const drawn = stonesOf(next);
+    const { goal } = targetsIn(drawn);
     setMoves(next);
-    if (goal !== null && !found.includes(goal)) setFound([...found, goal]);
+    if (goal !== null) setFound({ ...found, [goal]: drawn });
   }
 
   /** Returns the person, other than `from`, whose trail is at a point. */
@@ -107,126 +188,113 @@ function Picture(props: PictureProps<null>) {
   return (
     <>
       <rect width={width} height={header} style={{ fill: SCENERY.paper }} />
-      <ExampleTag x={6} y={header / 2} anchor="start" size={13} isStacked={!isLarge} />
+      <ExampleTag x={6} y={header / 2} anchor="start" size={13} />
       {Object.entries(GOALS).map(([goal, text], i) => (
         <Chip
           key={goal}
           x={width * (i === 0 ? 0.5 : 0.85)}
           y={header / 2}
-          text={found.includes(goal) ? `✓ ${text}` : text}
-          hue={found.includes(goal) ? "good" : "ink"}
-          look={found.includes(goal) ? "solid" : "open"}
+          text={goal in found ? `✓ ${text}` : text}
+          hue={goal in found ? "good" : "ink"}
+          look={goal in found ? "solid" : "open"}
           size={font}
         />
       ))}
       <At y={header}>
         <Park {...park} />
-        {PEOPLE.map((id) => (
-          <At key={id} x={isLarge ? 46 : 28} y={yOf(id)}>
-            <Friend id={id} y={-10} size={size} mood={found.length > 0 ? "happy" : "neutral"} />
-            <Chip y={size / 2} text={id} hue={hueFor(id)} look="solid" size={13} />
-            <At x={isLarge ? 70 : 42} scale={isLarge ? 1 : 0.66}>
-              <Counter
-                text={String(stones.findLast(({ node }) => node === id)?.stamp ?? 0)}
-                hue={hueFor(id)}
+        {isDone && reached !== null && drag === null ? (
+          Object.entries(VERDICTS).map(([goal, title], i) => (
+            <At key={goal} x={4 + (i * width) / 2} y={4}>
+              <Finished
+                title={title}
+                stones={found[goal]!}
+                width={width / 2 - 8}
+                height={ground - 8}
               />
             </At>
-          </At>
-        ))}
-        <g style={{ fill: "var(--star)" }}>
-          <polyline
-            points={path.map((i) => points[i]!).join(" ")}
-            strokeWidth={1.3 * radius}
-            style={{ fill: "none", stroke: "var(--star)", opacity: 0.6 }}
-          />
-          {[low, high].map(
-            (i) =>
-              i >= 0 && <circle key={i} cx={points[i]![0]} cy={points[i]![1]} r={1.45 * radius} />,
-          )}
-        </g>
-        {movesLeft > 0 &&
-          PEOPLE.map((id) => {
-            const [x, y] = placeOf(id, moves.length);
-            return (
-              <Grab
-                key={id}
-                onMove={({ at }) => setDrag({ from: id, to: trailAt(at, id), tip: at })}
-                onEnd={(last) => drop(id, last?.at)}
-              >
-                <Pressable
-                  label={`Add an event for ${nameOf(id)}`}
-                  onPress={() => play([...moves, { from: id, to: null }])}
-                >
-                  <rect
-                    x={x - 2 * radius}
-                    y={y - ground / 8}
-                    width={width - x + 2 * radius}
-                    height={ground / 4}
-                    fill="transparent"
+          ))
+        ) : (
+          <>
+            {PEOPLE.map((id) => (
+              <At key={id} x={isLarge ? 46 : 28} y={yOf(id)}>
+                <Friend
+                  id={id}
+                  y={-10}
+                  size={size}
+                  mood={Object.keys(found).length > 0 ? "happy" : "neutral"}
+                />
+                <Chip y={size / 2} text={id} hue={hueFor(id)} look="solid" size={13} />
+                <At x={isLarge ? 70 : 42} scale={isLarge ? 1 : 0.66}>
+                  <Counter
+                    text={String(stones.findLast(({ node }) => node === id)?.stamp ?? 0)}
+                    hue={hueFor(id)}
                   />
-                  {!drag?.to && (
-                    <At x={x} y={y}>
-                      <Ring radius={radius} />
-                      <Text text="+" size={radius + 4} hue="blue" />
-                    </At>
-                  )}
-                </Pressable>
-              </Grab>
-            );
-          })}
-        {/* Without a drag, a message takes two steps: add its send event, and then pick a recipient. */}
-        {last?.to === null &&
-          reached === null &&
-          PEOPLE.filter((id) => id !== last.from).map((to) => {
-            const [x, y] = placeOf(to, moves.length - 1, true);
-            return (
-              <Pressable
-                key={to}
-                label={`Send it to ${nameOf(to)}`}
-                onPress={() => play(moves.with(-1, { ...last, to }))}
-              >
-                <At x={x} y={y}>
-                  <circle r={radius + 6} fill="transparent" />
-                  <Ring radius={radius} />
-                  <Explained as="Send here: turns your latest event into a message to this person">
-                    <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
-                  </Explained>
                 </At>
-              </Pressable>
-            );
-          })}
-        {drag?.to === null && (
-          <Arrow
-            from={placeOf(drag.from, moves.length)}
-            to={drag.tip}
-            hue={hueFor(drag.from)}
-            width={3.5}
-            isDashed
-          />
-        )}
-        {stones.map(
-          ({ send }, i) =>
-            send !== null && (
+              </At>
+            ))}
+            {movesLeft > 0 &&
+              PEOPLE.map((id) => {
+                const [x, y] = placeOf(id, moves.length);
+                return (
+                  <Grab
+                    key={id}
+                    onMove={({ at }) => setDrag({ from: id, to: trailAt(at, id), tip: at })}
+                    onEnd={(last) => drop(id, last?.at)}
+                  >
+                    <Pressable
+                      label={`Add an event for ${nameOf(id)}`}
+                      onPress={() => play([...moves, { from: id, to: null }])}
+                    >
+                      <rect
+                        x={x - 2 * radius}
+                        y={y - ground / 8}
+                        width={width - x + 2 * radius}
+                        height={ground / 4}
+                        fill="transparent"
+                      />
+                      {!drag?.to && (
+                        <At x={x} y={y}>
+                          <Ring radius={radius} />
+                          <Text text="+" size={radius + 4} hue="blue" />
+                        </At>
+                      )}
+                    </Pressable>
+                  </Grab>
+                );
+              })}
+            {/* Without a drag, a message takes two steps: add its send event, and then pick a recipient. */}
+            {last?.to === null &&
+              reached === null &&
+              PEOPLE.filter((id) => id !== last.from).map((to) => {
+                const [x, y] = placeOf(to, moves.length - 1, true);
+                return (
+                  <Pressable
+                    key={to}
+                    label={`Send it to ${nameOf(to)}`}
+                    onPress={() => play(moves.with(-1, { ...last, to }))}
+                  >
+                    <At x={x} y={y}>
+                      <circle r={radius + 6} fill="transparent" />
+                      <Ring radius={radius} />
+                      <Explained as="Send here: turns your latest event into a message to this person">
+                        <Envelope hue={hueFor(last.from)} size={1.2 * radius} />
+                      </Explained>
+                    </At>
+                  </Pressable>
+                );
+              })}
+            {drag?.to === null && (
               <Arrow
-                key={i}
-                from={points[send]!}
-                to={points[i]!}
-                gap={radius + 2}
-                hue={hueFor(stones[send]!.node)}
+                from={placeOf(drag.from, moves.length)}
+                to={drag.tip}
+                hue={hueFor(drag.from)}
                 width={3.5}
+                isDashed
               />
-            ),
+            )}
+            <Stones stones={stones} points={points} radius={radius} />
+          </>
         )}
-        {stones.map(({ node, stamp }, i) => (
-          <g key={i} transform={`translate(${points[i]!.join(" ")})`}>
-            <circle
-              r={radius}
-              strokeWidth={2}
-              style={{ fill: shade(hueFor(node)), stroke: EDGE }}
-            />
-            <Text text={String(stamp)} size={radius + 2} fill={SURFACE} />
-          </g>
-        ))}
         <At y={(ground + park.height) / 2}>
           <Text
             x={12}

@@ -40,7 +40,7 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
   const end = isFlying ? 0.84 * Math.sqrt(share) + 0.14 * share ** 12 : 0.87;
   const [tipX, tipY] = at(isFlying ? end : 0.75);
   const hue = hueFor(sent.node);
-  const size = isLarge ? 15 : 13;
+  const size = isLarge ? 18 : 13;
 
   return (
     <>
@@ -72,14 +72,7 @@ function Detour({ post, ...props }: TrailProps & { readonly post: Post }) {
               {labels === "letters" && <Envelope hue={hue} size={1.4 * radius} />}
             </Explained>
           )}
-          {labels !== "letters" && (
-            <Chip
-              text={String(sent.stamp)}
-              hue={hue}
-              look={isFlying ? "solid" : "soft"}
-              size={size}
-            />
-          )}
+          {labels !== "letters" && <Chip text={String(sent.stamp)} hue={hue} size={size} />}
         </At>
       )}
     </>

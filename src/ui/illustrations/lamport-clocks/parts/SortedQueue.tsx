@@ -48,7 +48,9 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
   const stamps = Array.from({ length: last }, (_, i) => i + 1);
   const size = isLarge ? 15 : 13;
   const bar = 0.3 * pitch;
-  const next = entries.find(({ balance }) => balance === null);
+  // The boxes reach the next update, or fill the axis until there is one.
+  const needed =
+    entries.length === 0 ? last : (entries.find(({ balance }) => balance === null)?.ts ?? 0);
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
@@ -100,14 +102,14 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
         </At>
       ))}
       {peers.map(({ id, ts }, i) => (
-        <At key={id} y={first + (i + 1 - peers.length / 2) * pitch}>
+        <At key={id} y={first + i * pitch}>
           <Text
             x={left / 2}
             text={isLarge ? `Latest from\n${id}` : id}
             size={13}
             hue={hueFor(id)}
           />
-          {stamps.slice(ts, next?.ts ?? 0).map((stamp) => (
+          {stamps.slice(ts, needed).map((stamp) => (
             <rect
               key={stamp}
               x={edgeOf(stamp - 1) + 2}
@@ -143,7 +145,7 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
             </Explained>
           )}
           {stamps
-            .filter((stamp) => stamp > ts && stamp <= (next?.ts ?? 0))
+            .filter((stamp) => stamp > ts && stamp <= needed)
             .map((stamp) => (
               <Explained
                 key={stamp}
