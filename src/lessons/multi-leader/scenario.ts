@@ -134,7 +134,6 @@ function namesOf(ids: readonly string[]) {
       Concurrent: "They crossed",
       wasted: "oh no!",
       undecided: "maybe",
-      rebook: "repack",
       includes: "has read",
       higher: "later",
     },

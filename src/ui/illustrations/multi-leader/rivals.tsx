@@ -44,7 +44,7 @@ function Picture({ width, height }: PictureProps<object>) {
             />
             <At x={x} y={y} scale={scale}>
               <Island name={isSame ? "East" : "Leader"} hue={isSame ? "orange" : "gray"} />
-              <Text y={9} text={`writes\ntrip ${trip}`} size={13} hue={isSame ? "bad" : "gray"} />
+              <Text y={7} text={`writes\ntrip ${trip}`} size={13} hue={isSame ? "bad" : "gray"} />
             </At>
             {isSame && <Emblem name="collision" x={hitX} y={hitY} size={50 * scale} />}
           </g>
@@ -52,7 +52,7 @@ function Picture({ width, height }: PictureProps<object>) {
       })}
       <At x={own[0]} y={own[1]} scale={1.25 * scale}>
         <Island name="West" hue="indigo" />
-        <Text y={9} text={`writes\ntrip ${TRIPS[0]}`} size={13} hue="bad" />
+        <Text y={7} text={`writes\ntrip ${TRIPS[0]}`} size={13} hue="bad" />
         <Person id="c1" x={44} y={20} size={34} mood="worried" />
       </At>
       <ExampleTag x={10} y={height - 18} anchor="start" size={13} />

@@ -1,14 +1,20 @@
 /** The ocean in the lab: every leader with its versions of x, and every client with a line to the leader that it's using. */
 import type { Ocean } from "../../../../protocols/multi-leader/illustrations.ts";
 import {
+  along,
   At,
   Chip,
   Clickable,
+  color,
+  Envelope,
+  Link,
   Person,
   SCENERY,
   Speech,
+  useEnvironment,
   type PictureProps,
   type Point,
+  type Traveler,
 } from "../../kit/index.ts";
 import { Cable } from "./Cable.tsx";
 import { LEADER_HUES } from "./Card.tsx";
@@ -44,6 +50,39 @@ const NARROW = {
   person: 44,
   island: { cy: 274, rx: 74, ry: 52 },
 } as const;
+
+interface FarCableProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly messages: readonly Traveler[];
+  /** How far along the line its scissors are, from 0 to 1. */
+  readonly share: number;
+}
+
+/** Draws a client's line to a distant leader. Its middle can be behind the island's building, so its scissors aren't there. */
+function FarCable({ a, b, from, to, messages, share }: FarCableProps) {
+  const isCut = useEnvironment().isCutEitherWay(a, b);
+  const at = (t: number) => along(from, to, t);
+  return (
+    <>
+      <polyline
+        points={[from, to].join(" ")}
+        strokeWidth={2}
+        strokeDasharray={isCut ? "3 6" : undefined}
+        style={{ stroke: color(isCut ? "bad" : "gray") }}
+      />
+      {messages
+        .filter((one) => [one.from, one.to].every((id) => id === a || id === b))
+        .map(({ id, from: sender, progress }) => {
+          const [x, y] = at(sender === a ? progress : 1 - progress);
+          return <Envelope key={id} x={x} y={y} hue="blue" />;
+        })}
+      <Link a={a} b={b} from={at(share - 0.01)} to={at(share + 0.01)} isBare />
+    </>
+  );
+}
 
 export function Busy({ facts, width, height, time, messages }: PictureProps<Ocean>) {
   const { sites, rule, targets, offTopic } = facts;
@@ -86,12 +125,23 @@ export function Busy({ facts, width, height, time, messages }: PictureProps<Ocea
           if (i !== j && targets?.[client] !== id) return null;
           const [left, base] = port(j, 0, 1);
           const reach = scale * BUILDING.side - 8;
-          return (
-            <Cable
+          const from: Point = [x, y - person / 2];
+          const isFromIsland = i === 2 && j !== 2;
+          const nearest = Math.max(left - reach, Math.min(left + reach, x));
+          const ends = {
+            a: client,
+            b: id,
+            from,
+            to: [isFromIsland ? left : nearest, base],
+          } as const;
+          return i === j ? (
+            <Cable key={client + id} {...ends} {...mail} />
+          ) : (
+            <FarCable
               key={client + id}
-              {...{ a: client, b: id, ...mail }}
-              from={[x, y - person / 2]}
-              to={[Math.max(left - reach, Math.min(left + reach, x)), base]}
+              {...ends}
+              messages={flying}
+              share={isFromIsland ? 0.82 : j === 2 ? 0.72 : 0.23}
             />
           );
         });

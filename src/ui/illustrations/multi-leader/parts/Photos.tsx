@@ -12,7 +12,7 @@ import {
 } from "../../kit/index.ts";
 import { EMBLEMS } from "./Card.tsx";
 
-/** Returns the place that both leaders hold, if every traveler either picked it or could be told to rebook. */
+/** Returns the place that both leaders hold, if every traveler either picked it or had their plan replaced without a conflict. */
 export function meetingPlace({ flights, sites }: Ocean): string | undefined {
   const places = new Set(sites.flatMap(({ row }) => row.map(({ value }) => value)));
   const isKnown = Object.values(flights).every(({ fate }) => fate !== "lost");

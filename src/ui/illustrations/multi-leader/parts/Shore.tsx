@@ -35,7 +35,7 @@ interface BuildingProps {
 
 /** Returns whether a leader lists its last two writes. Under the other rules, their order doesn't matter. */
 export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
-  (rule === "overwrite" || rule === "home") && got.length > 1 && row.length < 2;
+  rule === "overwrite" && got.length > 1 && row.length < 2;
 
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
 export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
@@ -164,14 +164,13 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
 const STAMPS = {
   kept: null,
   contested: { text: "undecided", hue: "warning" },
-  replaced: { text: "rebook", hue: "warning" },
+  replaced: { text: "old plan", hue: "gray" },
   lost: { text: "wasted", hue: "bad" },
 } as const;
 
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
   contested: "Undecided: this write is one of two siblings, so someone has to choose",
-  replaced: "Rebook: the next write’s leader had seen this one, so the app can warn the buyer",
-  lost: "Wasted: the buyer’s own leader dropped this write, with no warning",
+  lost: "Wasted: the app said “done,” but this write was silently dropped",
 };
 
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */

@@ -80,6 +80,8 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
     ...(isResolved ? [{ ...latest, value: "max", vector: highest }] : []),
     latest,
   ];
+  // Siblings are listed in the order of their leaders’ counters.
+  const rows = site.row.length > 1 ? cards.toSorted((a, b) => a.by.localeCompare(b.by)) : cards;
   const [header, pitch] = rule === "vectors" ? [14, 19] : [0, 26];
   const half = isRoomy && rule === "vectors" ? 76 : 54;
   const rival = isRoomy && rule === "vectors" && cards.length === 2 ? cards[0] : undefined;
@@ -115,7 +117,7 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
             hue={LEADER_HUES[i]}
           />
         ))}
-      {cards.map((card, row) => (
+      {rows.map((card, row) => (
         <At key={row} y={top + 5 + header + pitch * (row + 0.5)}>
           <Text x={7 - half} text={card.value} anchor="start" size={13} isStruck={!card.isKept} />
           <At x={25}>
