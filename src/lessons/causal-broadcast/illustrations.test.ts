@@ -22,6 +22,17 @@ test("one arrival releases both held messages", () => {
   });
 });
 
+test("the released messages pass their checks one at a time", () => {
+  const stepAt = (ann: number, states: string[]) => ({
+    phone: { vector: { ann, bob: 0, cat: 0 }, queued: 3 - ann },
+    checks: states.map((state) => ({ state })),
+  });
+  const steps = [stepAt(1, ["released", "held"]), stepAt(2, ["delivered", "released"])];
+  expect(figureOf(play(scenario, "3-two-conditions.txt", 1.95), "rule")).toMatchObject({
+    facts: { release: { at: 1_850_000, steps } },
+  });
+});
+
 test("concurrent suggestions send Bob and Cat to different dinners", () => {
   expect(figureOf(play(scenario, "4-concurrent.txt", 1.55), "phones")).toMatchObject({
     facts: { phones: [{}, { dinner: "noodles" }, { dinner: "pizza" }] },

@@ -35,7 +35,7 @@ export interface Phone {
 }
 
 export interface Check extends Line {
-  readonly state: "held" | "delivered";
+  readonly state: "held" | "released" | "delivered";
   /** The members whose entries keep the message from being delivered. */
   readonly failing: readonly NodeId[];
 }
@@ -52,6 +52,11 @@ export interface Phones {
   }[];
   /** How the last member's phone checks some messages, if the picture is about that. */
   readonly checks: readonly Check[] | null;
+  /** The last member's phone before each delivery from its queue. They take no simulated time, so the picture slows them down. */
+  readonly release?: {
+    readonly at: Micros;
+    readonly steps: readonly { readonly phone: Phone; readonly checks: readonly Check[] }[];
+  };
   /** Whether this is the lab's picture, which has too many messages in flight to spell them all out. */
   readonly isLab?: true;
   /** Who gets each member's next vector, if the picture is about that. */
@@ -192,29 +197,58 @@ export const labPhones = figureMetric("lab-phones", (world) => {
   });
 });
 
+function check(posts: readonly Post[], own: VersionVector): Check[] {
+  return posts.slice(0, MAX_HELD).map((post) => {
+    const failing = missingFor(own, post).map(({ sender }) => sender);
+    const state = counts(own, post) ? "delivered" : failing.length > 0 ? "held" : "released";
+    return { ...lineOf(post), state, failing };
+  });
+}
+
+/** Returns a phone as it was before it delivered the last `count` messages in its chat. */
+function rewind(phone: Phone, count: number): Phone {
+  const [chat, held] = [phone.chat.slice(0, -count), phone.chat.slice(-count)];
+  const vector = Object.fromEntries(
+    Object.entries(phone.vector ?? {}).map(([id, seen]) => [
+      id,
+      seen - held.filter(({ sender }) => sender === id).length,
+    ]),
+  );
+  return { ...phone, chat, vector, held: held.slice(0, MAX_HELD), queued: count };
+}
+
 /** Checks the messages that the last member most recently held back. */
 export const deliveryRules = defineChecks<typeof logEvents>().defineMetric<{
   readonly held: readonly Post[];
+  /** When the last of them was delivered. */
+  readonly releasedAt: Micros | null;
 }>({
   id: "rule",
   current: true,
-  start: () => ({ held: [] }),
+  start: () => ({ held: [], releasedAt: null }),
   // Every step returns a new object, because the picture also depends on the nodes and the messages.
-  step({ held }, _, { nodes }) {
-    const queue = members.getContext(nodes.at(-1)!)?.queue;
-    return { held: queue?.length ? queue : held };
+  step({ held, releasedAt }, _, { nodes, time }) {
+    const member = members.getContext(nodes.at(-1)!);
+    if (member?.queue.length) return { held: member.queue, releasedAt: null };
+    const isReleased = member && held.length > 0 && held.every((one) => counts(member.vector, one));
+    return { held, releasedAt: releasedAt ?? (isReleased ? time : null) };
   },
   read: () => [],
-  figure({ held }, world) {
+  figure({ held, releasedAt }, world) {
     if (world.nodes.length !== MEMBERS) return null;
     const node = world.nodes.at(-1)!;
-    const own = members.getContext(node)?.vector ?? {};
-    const checks = held.slice(0, MAX_HELD).map((post): Check => ({
-      ...lineOf(post),
-      state: counts(own, post) ? "delivered" : "held",
-      failing: missingFor(own, post).map(({ sender }) => sender),
-    }));
-    return pictureOf(`Has ${node.spec.id} missed anything?`, { ...factsOf(world), checks });
+    const facts = factsOf(world);
+    const stepAt = (i: number) => {
+      const phone = rewind(facts.phones.at(-1)!, held.length - i);
+      return { phone, checks: check(held, phone.vector!) };
+    };
+    return pictureOf(`Inside ${node.spec.id}’s phone: what can it deliver?`, {
+      ...facts,
+      checks: check(held, members.getContext(node)?.vector ?? {}),
+      ...(releasedAt !== null && {
+        release: { at: releasedAt, steps: held.map((_, i) => stepAt(i)) },
+      }),
+    });
   },
 });
 

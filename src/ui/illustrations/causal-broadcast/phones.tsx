@@ -36,6 +36,9 @@ const SLOW = 600_000;
 /** During a decision, the learner sees a message only this long before it arrives, in µs. */
 const IN_SIGHT = 300_000;
 
+/** Each delivery from a queue is shown for this long, in simulated µs. */
+const RELEASE_STEP = 30_000;
+
 /** The top edge and the width of the phones, and the size of a person. */
 const WIDE = { top: 152, phone: 184, size: 84 };
 const NARROW = { top: 108, phone: 114, size: 48 };
@@ -186,7 +189,21 @@ function Message({
     (one) => one.fate === "flying" && one.from === to && one.to === from,
   );
   const direction = Math.sign(b - a);
-  // Two balloons would crowd a route, so messages that cross stay in their envelopes.
+  // Two full balloons would crowd a route, so posts that cross show only their timestamps.
+  if (isCrossing && hasStamp && content.post && !props.facts.isLab) {
+    const length = 3 * entryWidth(content.vector, cell) + 10;
+    return (
+      <At x={x} y={y - direction * (isLarge ? 16 : 12)}>
+        <Balloon width={length} height={cell + 7} hue={hue} side={-direction} />
+        <Stamp vector={content.vector} cell={cell} />
+        <path
+          d={`M${direction * (length / 2 + 3)} -6 l${direction * 7} 6 l${-direction * 7} 6 Z`}
+          style={{ fill: color("ink") }}
+        />
+      </At>
+    );
+  }
+  // Other messages that cross stay in their envelopes.
   if (isCrossing)
     return (
       <At x={x} y={y - direction * (isLarge ? 16 : 11)} scale={isLarge ? 1.4 : 1}>
@@ -355,7 +372,16 @@ function moodAmong(phones: readonly Phone[], phone: Phone): Mood {
   return isAlone && moodOf(phone) === "happy" ? "sad" : moodOf(phone);
 }
 
-function Picture(all: Props) {
+/** Returns the facts to draw at a time. Just after a queue empties, they go through its deliveries one by one. */
+function inSlowMotion(facts: Phones, time: number): Phones {
+  const step = facts.release?.steps[Math.floor((time - facts.release.at) / RELEASE_STEP)];
+  return step
+    ? { ...facts, phones: facts.phones.with(-1, step.phone), checks: step.checks }
+    : facts;
+}
+
+function Picture(given: Props) {
+  const all = { ...given, facts: inSlowMotion(given.facts, given.time) };
   const { isForChild, isChallenge, you } = useEnvironment();
   const isInSight = (one: Traveler) =>
     all.deciding === null || timeLeftOf(one, all.facts) <= IN_SIGHT;
@@ -447,9 +473,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts, deciding }) =>
-    facts.phones
-      .filter(({ id }) => deciding === null || deciding === id)
+  describe: ({ facts, deciding, time }) =>
+    inSlowMotion(facts, time)
+      .phones.filter(({ id }) => deciding === null || deciding === id)
       .map(({ id, chat, held, ticket }) => {
         const [shown, hidden] = [chat, held].map((lines) =>
           lines.map(({ text }) => `“${text}”`).join(" "),

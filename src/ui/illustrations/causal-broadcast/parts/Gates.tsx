@@ -16,7 +16,7 @@ import { Balloon, hueFor } from "./Messages.tsx";
 
 /** Draws a barrier on a post, which swings up to let a message pass. */
 function Gate({ isShut }: { readonly isShut: boolean }) {
-  const hue = isShut ? "warning" : "good";
+  const hue = isShut ? "bad" : "good";
   return (
     <>
       <rect
@@ -70,7 +70,7 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         y={isLarge ? 35 : 29}
         text={state}
         size={13}
-        hue={state === "held" ? "warning" : "good"}
+        hue={state === "held" ? "bad" : "good"}
       />
       {Object.entries(vector).map(([id, count], i) => {
         // A zero waits for nothing, so it needs no gate.
@@ -81,16 +81,23 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isShut = failing.includes(id);
         const seen = own[id] ?? 0;
         const isSender = id === sender;
-        const test = isSender ? `${count} = ${seen} + 1?` : `${count} ≤ ${seen}?`;
         const rule = `Rule ${isSender ? 1 : 2}`;
-        const reason = isLarge
-          ? `${test}\n${rule}: ${isShut ? "no" : "yes"}`
-          : `${rule}:\n${test.replaceAll(" ", "")}`;
+        const answer = isShut ? "no" : "yes";
+        const [long, short] = isSender
+          ? [`Next is #${seen + 1}`, `next #${seen + 1}`]
+          : [`${isShut ? "Seen only" : "Seen"} ${seen}`, `seen ${seen}`];
+        // A delivery changes the counts, so only the answer is still true afterward.
+        const reason =
+          state === "delivered"
+            ? `${rule}:${isLarge ? " " : "\n"}${answer}`
+            : isLarge
+              ? `${long}\n${rule}: ${answer}`
+              : `${rule}:\n${short}`;
         return (
           <At key={id} x={xOf(i)}>
-            {state === "held" && isShut && (
+            {(isShut || state === "released") && (
               <Panel
-                hue="warning"
+                hue={isShut ? "bad" : "good"}
                 {...(isLarge
                   ? { x: -51, y: -32, width: 102, height: 84 }
                   : { x: -26, y: -22, width: 52, height: 63 })}
@@ -108,21 +115,14 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
               <Explained
                 as={
                   isShut
-                    ? state === "held" && "Closed gate: Cat’s count is too low for this entry"
-                    : state === "delivered" && "Open gate: Cat’s count has caught up"
+                    ? "Closed gate: Cat’s count is too low for this entry"
+                    : "Open gate: Cat’s count is high enough"
                 }
               >
                 <Gate isShut={isShut} />
               </Explained>
             </At>
-            {state === "held" && (isShut || isSender) && (
-              <Text
-                y={isLarge ? 30 : 22}
-                text={reason}
-                size={size}
-                hue={isShut ? "warning" : "good"}
-              />
-            )}
+            <Text y={isLarge ? 30 : 22} text={reason} size={size} hue={isShut ? "bad" : "good"} />
           </At>
         );
       })}
