@@ -97,3 +97,8 @@ test("the canvas names the transactions when the coordinator and a shop show dif
     photos: [{ label: "aborted" }],
   });
 });
+
+test("only the shops that voted yes have that record before their abort", () => {
+  const shops = [false, true, true].map((hasLoggedYes) => ({ record: "abort", hasLoggedYes }));
+  expect(factsAt("2-one-no", 1.9, "street")).toMatchObject({ shops });
+});

@@ -44,13 +44,7 @@ import type { ParticipantConfig } from "../../protocols/two-phase-commit/partici
 import { participant } from "../../protocols/two-phase-commit/participant.ts";
 import { bookingsServed } from "../../protocols/two-phase-commit/progress.ts";
 import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
-import {
-  examples,
-  labStreet,
-  street,
-  streetWithLogs,
-  twoWorlds,
-} from "../../protocols/two-phase-commit/street.ts";
+import { examples, labStreet, street, twoWorlds } from "../../protocols/two-phase-commit/street.ts";
 import { lockTimes, rounds } from "../../protocols/two-phase-commit/timeline.ts";
 import { commitLegend, commitRenderers } from "../../protocols/two-phase-commit/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
@@ -131,7 +125,6 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
       mixedOutcomes,
       street,
       labStreet,
-      streetWithLogs,
       twoWorlds,
       ...examples,
       rounds,

@@ -38,6 +38,8 @@ export interface Shop {
   readonly locks: number;
   /** The transaction's record on its disk. */
   readonly record: string | null;
+  /** Whether it logged a yes vote for the transaction, either as that record or before it. */
+  readonly hasLoggedYes?: boolean;
   readonly isDown: boolean;
   /** Whether the transaction committed somewhere else, and never will here. */
   readonly isMissing: boolean;
@@ -71,7 +73,7 @@ export interface Street {
   readonly isCareless?: boolean;
   /** Whether to mark the part of the world that the participants can see. */
   readonly marksView?: boolean;
-  /** Whether the scene is about what the participants have logged. */
+  /** Whether every scene shows what the participants have logged. */
   readonly showsLogs?: boolean;
   /** The nodes that have crashed so far, even if they're running again. The lab leaves this out. */
   readonly crashed?: readonly NodeId[];
@@ -150,19 +152,37 @@ export function streetOf(world: World, isLab = false): Street {
   };
 }
 
-/** Creates a metric that adds the run's crashes to the street that `draw` returns. */
+interface History {
+  readonly crashed: readonly NodeId[];
+  /** The latest transaction for which each participant logged a yes vote. */
+  readonly promised: Readonly<Record<NodeId, Tx>>;
+}
+
+/** Creates a metric that adds the run's crashes and logged yes votes to the street that `draw` returns. */
 export function withCrashes(id: string, draw: (world: World) => Illustration<Street>) {
-  return defineChecks().defineMetric<readonly NodeId[]>({
+  return defineChecks().defineMetric<History>({
     id,
-    start: () => [],
-    step: (crashed, { node }) =>
-      node?.status === "crashed" && !crashed.includes(node.spec.id)
-        ? [...crashed, node.spec.id]
-        : crashed,
+    start: () => ({ crashed: [], promised: {} }),
+    step(history, { node }) {
+      if (!node) return history;
+      const { crashed, promised } = history;
+      const { id: name } = node.spec;
+      if (node.status === "crashed" && !crashed.includes(name))
+        return { crashed: [...crashed, name], promised };
+      const last = logOf<ParticipantRecord>(node).at(-1);
+      return last?.status === "yes" && promised[name] !== last.tx
+        ? { crashed, promised: { ...promised, [name]: last.tx } }
+        : history;
+    },
     read: () => [],
-    figure(crashed, world) {
+    figure({ crashed, promised }, world) {
       const picture = draw(world);
-      return { ...picture, facts: { ...picture.facts, crashed } };
+      const shops = picture.facts.shops.map((shop) => ({
+        ...shop,
+        // Three-phase commit has other records between the vote and the decision.
+        hasLoggedYes: !picture.facts.hasPreCommit && promised[shop.id] === shop.tx,
+      }));
+      return { ...picture, facts: { ...picture.facts, shops, crashed } };
     },
   });
 }
@@ -179,17 +199,21 @@ const titleOf = ({ settings }: World): string =>
   Object.entries(BROKEN_RULES).find(([rule]) => !ruleOn(settings, rule))?.[1] ??
   "Booking the party";
 
-const streetMetric = (id: string, extras: Pick<Street, "marksView" | "showsLogs"> = {}) =>
+const streetMetric = (id: string, extras: Pick<Street, "marksView"> = {}) =>
   withCrashes(id, (world) => ({
     type: "illustration",
     name: "two-phase-commit/street",
     title: extras.marksView ? "The participants see only what’s in the frame" : titleOf(world),
-    facts: { ...streetOf(world), ...extras, isCareless: !ruleOn(world.settings, "unanimity") },
+    facts: {
+      ...streetOf(world),
+      ...extras,
+      showsLogs: true,
+      isCareless: !ruleOn(world.settings, "unanimity"),
+    },
   }));
 
 export const street = streetMetric("street");
-export const streetWithLogs = streetMetric("logs", { showsLogs: true });
-export const twoWorlds = streetMetric("worlds", { marksView: true, showsLogs: true });
+export const twoWorlds = streetMetric("worlds", { marksView: true });
 
 /** Returns the lab's picture without its name, or null if the street has no room for every participant. */
 export function labPictureOf(
@@ -215,12 +239,6 @@ export const examples = [
     name: "two-phase-commit/replicas",
     title: "An example: a standby takes over",
   }),
-  figureMetric("locking", (): Illustration<null> => ({
-    type: "illustration",
-    name: "two-phase-commit/locking",
-    title: "The locks that Alice holds, at five moments",
-    facts: null,
-  })),
   figureMetric("recovery", (): Illustration<null> => ({
     type: "illustration",
     name: "two-phase-commit/recovery",

@@ -250,7 +250,7 @@ function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
         <Chip x={width / 2} y={8} anchor="end" text={`+${locks - 1}`} hue="orange" size={13} />
       )}
       {label && (
-        <Explained as={meaning ?? false}>
+        <Explained key={state} as={meaning ?? false}>
           <Chip
             text={label}
             hue={hue}
@@ -285,6 +285,9 @@ export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: St
   const isYou = you === shop.id;
   const isBack = hasCrashed === true && !isHidden && !isForChild && isLarge;
   const isPaused = isLab && nodeOf(shop.id)?.status === "paused";
+  // A narrow slip has room for only the last record, as the coordinator's does.
+  const hasBothRecords =
+    width > 170 && !isForChild && shop.hasLoggedYes && /^(commit|abort)$/.test(shop.record ?? "");
   const status = isDown
     ? isForChild
       ? " asleep"
@@ -333,7 +336,7 @@ export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: St
             {!isPlain && (
               <At y={pane + SLIP / 2 + 4}>
                 <LogSlip
-                  text={shop.record ?? "empty"}
+                  text={hasBothRecords ? `voted yes, ${shop.record}` : (shop.record ?? "empty")}
                   isBold={shop.record?.includes("#") ?? false}
                   width={width - 6}
                 />
@@ -347,7 +350,7 @@ export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: St
         y={roof / 2}
         text={shop.id + status}
         hue={isDown ? "bad" : isYou ? "blue" : isBack ? "cyan" : "gray"}
-        look={isDown || isYou || isBack ? "solid" : "soft"}
+        look="solid"
         size={isLarge ? 16 : 13}
       />
       {!isHidden && shop.lock && (

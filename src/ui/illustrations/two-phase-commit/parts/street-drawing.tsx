@@ -117,7 +117,9 @@ function Picture(given: PictureProps<Street>) {
   const isScene = isNarrated && you === null;
   // A shop’s log usually repeats its state, but it also has the numbers of attempts to decide.
   const isAttempting = facts.needsMajority && facts.shops.every(({ lock }) => lock !== null);
-  const isPlain = isScene && !facts.showsLogs && !isAttempting;
+  // At half height, the shops have room for their logs only if the picture is about them.
+  const hasLogs = facts.showsLogs && (isFull || facts.marksView);
+  const isPlain = isScene && !hasLogs && !isAttempting;
   return (
     <>
       <Backdrop {...props} />
