@@ -339,3 +339,22 @@ test("a practice question leads to the scene that teaches it, and Back returns",
   await page.goBack();
   await expect(reader.text.getByRole("heading", { name: "Key takeaways" })).toBeVisible();
 });
+
+test("the stage announces a step that starts the same picture over, and only that step", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  const sign = page.locator("[data-run-change]");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/raft-election?scene=8.1");
+  await expect(sign).toBeEmpty();
+  await expect(page.locator("main [role=status][aria-busy=false]")).toBeAttached();
+  await reader.button("Next").click();
+  await reader.button("Show answer").click();
+  await expect(sign).toBeEmpty();
+  await reader.button("Next").click();
+  await expect(sign).toHaveText("Starting over");
+  await reader.button("Back").click();
+  await expect(page).toHaveURL(/scene=8\.1q$/);
+  await expect(sign).toBeEmpty();
+});

@@ -32,7 +32,7 @@ import {
   type Position,
 } from "./scene-positions.ts";
 import type { RolePlayer } from "./role-player.ts";
-import { SceneRuns } from "./scene-runs.ts";
+import { SceneRuns, type OpenRun } from "./scene-runs.ts";
 import { predictionId } from "./stars.ts";
 import { ToyPlayer } from "./toy-player.ts";
 import { loadReporting } from "./lost-files.ts";
@@ -83,6 +83,11 @@ export class LessonPlayer {
   /** Whether the player has entered a lesson. Until it has, the state still holds the previous position. */
   get hasEntered(): boolean {
     return this.#source !== null;
+  }
+
+  /** The open run of the current scene. It's null in an exercise and while a run loads. */
+  get run(): OpenRun | null {
+    return this.#runs.current;
   }
 
   /** Subscribes to the learner's answers or completions. Returns a function that unsubscribes. */
@@ -522,7 +527,7 @@ export class LessonPlayer {
     if (scene) await this.#beats.play(scene, position.part, how);
     else if (position.scene < 0) await this.#beats.showCast(lesson.scenes[0]!);
     // If a link led straight to the end of the lesson, no run is open yet. Show the end of the last scene.
-    else if (last && !this.#runs.isOpen) await this.#beats.play(last, last.parts.length - 1, "end");
+    else if (last && !this.run) await this.#beats.play(last, last.parts.length - 1, "end");
     if (!isCurrent()) return;
     this.state.setState({ moving: false, settled: true });
     this.toy.start();

@@ -38,9 +38,9 @@ export class SceneRuns {
 
   constructor(private readonly session: LessonSession) {}
 
-  /** Whether the lab has a scene's run open, as its script defines it. */
-  get isOpen(): boolean {
-    return this.#open !== null;
+  /** The scene's run that the lab has open as its script defines it, or null if there is none. */
+  get current(): OpenRun | null {
+    return this.#open;
   }
 
   /** Makes the next call of {@link open} load its run again, because something else is replacing that run. */

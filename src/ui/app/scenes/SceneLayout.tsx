@@ -30,6 +30,10 @@ const Scorecard = lazy(() =>
   import("../../features/scenes/EndOfLesson.tsx").then((file) => ({ default: file.Scorecard })),
 );
 
+const RunChange = lazy(() =>
+  import("../../features/scenes/RunChange.tsx").then((file) => ({ default: file.RunChange })),
+);
+
 const LectureBar = lazy(() =>
   import("../presenter/LectureBar.tsx").then((file) => ({ default: file.LectureBar })),
 );
@@ -77,6 +81,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
     getLessonPlayer(lab).state,
     ({ lesson, scene, challenge }) => scene === lesson?.scenes.length && !challenge,
   );
+  const hasStarted = useStore(getLessonPlayer(lab).state, ({ scene }) => scene >= 0);
   const lecture = useLecture({
     pagedown: { down: () => void getLessonPlayer(lab).next() },
     pageup: { down: () => void getLessonPlayer(lab).back() },
@@ -114,11 +119,9 @@ export function SceneLayout({ route }: SceneLayoutProps) {
             <LazyBoundary>
               <SceneCanvas grows={stacked && !presenter} />
             </LazyBoundary>
-            {finished && !presenter && (
-              <LazyBoundary failure={null}>
-                <Scorecard />
-              </LazyBoundary>
-            )}
+            <LazyBoundary failure={null}>
+              {finished ? !presenter && <Scorecard /> : hasStarted && <RunChange />}
+            </LazyBoundary>
             <Toaster />
           </div>
           <SceneCaption lecture={presenter ? lecture.buttons : null} />

@@ -28,8 +28,11 @@ export function Turn({ part }: TurnProps) {
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
   if (rolePlay && role) return <RolePlayCard rolePlay={rolePlay} role={role} />;
   const here = parts?.[step];
-  // A toy or a puzzle is already a task, and a second one beside it would compete.
-  if (toy || (here?.type === "beat" && here.isPuzzle)) return null;
+  // A toy or a puzzle is already a task, so a second one would compete, and the button could seem to start it.
+  if (toy || (here?.type === "beat" && here.isPuzzle))
+    return (
+      <p className={styles.optional}>When you’re done here, “Your turn” starts something new.</p>
+    );
   return (
     <section
       className={styles.offer}
