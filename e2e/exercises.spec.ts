@@ -1,10 +1,11 @@
 /** Tests the “Your turn” exercises in lessons. */
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, test } from "@playwright/test";
+import { expect, test, type Page } from "@playwright/test";
 import { formatLessonFile } from "../src/course/lessons/source.ts";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { parseScriptTime } from "../src/ui/store/scripts.ts";
 import { linkTo } from "./pages/custom-link.ts";
+import { dragWithMouse } from "./pages/drag.ts";
 import { measureDrawing } from "./pages/drawing.ts";
 import { Lab } from "./pages/lab.ts";
 import { SCREENS } from "./pages/legibility.ts";
@@ -165,6 +166,42 @@ test("on a slow network, moves count from the moment of their clicks", async ({ 
   await lab.node("s2").click();
   for (const id of ["s1", "s2"]) await expect(lab.node(id)).toHaveAccessibleName(/down/);
   await page.unrouteAll({ behavior: "ignoreErrors" });
+});
+
+test.describe("on a slow network", () => {
+  test.use({ serviceWorkers: "block" });
+
+  /** Opens an exercise from the step before it. Files that the page requests once the task is shown never arrive. */
+  async function openThenStall(page: Page, id: string, scene: number): Promise<void> {
+    const lesson = scenesOf(id);
+    const part = lesson.scenes[scene]!.parts.length - 1;
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.route(/\.js$/, async (route) => {
+      if ((await new Reader(page).button("Back to lesson").count()) === 0) await route.continue();
+    });
+    await page.goto(`./#/${id}?scene=${formatPosition(lesson, { scene, part })}`);
+    await expect(page.getByText(/Up next|When you’re done here/)).toBeVisible();
+    await new Reader(page).button("Your turn").click();
+    await expect(new Reader(page).button("Back to lesson")).toBeVisible();
+  }
+
+  test("a picture takes a line as soon as its exercise asks for one", async ({ page }) => {
+    const scene = scenesOf("cap").scenes.findIndex(({ turn }) => turn?.tools.includes("partition"));
+    await openThenStall(page, "cap", scene);
+    const { x, y, width, height } = (await new Lab(page).picture.boundingBox())!;
+    const from = { x: x + width * 0.58, y: y + 8 };
+    await dragWithMouse(page, from, { ...from, y: y + height - 8 });
+    await page.mouse.up();
+    await expect(new Reader(page).text).toContainText("A partition separates A, B, C, and Alice");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
+
+  test("a picture takes a click as soon as its exercise asks for one", async ({ page }) => {
+    await openThenStall(page, "raft-replication", 5);
+    await new Reader(page).button("E: crash").click({ timeout: 60_000 });
+    await expect(new Reader(page).caption).toContainText("Leave E running");
+    await page.unrouteAll({ behavior: "ignoreErrors" });
+  });
 });
 
 test("a node that the task rules out doesn't invite a click, but explains one", async ({

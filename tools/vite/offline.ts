@@ -19,7 +19,7 @@ import {
 import { standaloneScript } from "./standalone-script.ts";
 
 /** The modules that a lesson loads on demand, by their paths in `src/`. See `SiteFiles.lessonParts`. */
-const LESSON_PARTS = [
+export const LESSON_PARTS = [
   "ui/features/scenes/figures/NamedFigure.tsx",
   "ui/features/scenes/figures/Diagram.tsx",
   "ui/features/scenes/figures/Illustrated.tsx",
@@ -39,7 +39,10 @@ const LESSON_PARTS = [
   "ui/features/scenes/EndOfLesson.tsx",
   "ui/features/scenes/figures/Curve.tsx",
   "ui/features/scenes/Dials.tsx",
-  "ui/features/scenes/figures/PartitionLayer.tsx",
+  "ui/features/scenes/figures/dials.ts",
+  "ui/features/scenes/RunChange.tsx",
+  "ui/features/scenes/NodePanel.tsx",
+  "ui/features/picture-legend/SymbolTip.tsx",
   "ui/features/menu/CanvasMenu.tsx",
   "ui/features/inspect/NodeInspector.tsx",
   "ui/features/inspect/LieForm.tsx",

@@ -1,10 +1,12 @@
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { planCode } from "../scenes/figures/picture-code.ts";
 import type { FinalChallengeProps } from "./FinalChallenge.tsx";
 
-const FinalChallenge = lazy(() =>
-  import("./FinalChallenge.tsx").then((file) => ({ default: file.FinalChallenge })),
-);
+const FinalChallenge = lazy(async () => {
+  const [file] = await Promise.all([import("./FinalChallenge.tsx"), planCode.fetch()]);
+  return { default: file.FinalChallenge };
+});
 
 /** Loads the final challenge's card or controls when the learner starts it. */
 export function LazyFinalChallenge(props: FinalChallengeProps) {

@@ -1,8 +1,12 @@
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { dialsCode, movesCode } from "./figures/picture-code.ts";
 import type { TurnProps } from "./Turn.tsx";
 
-const Turn = lazy(() => import("./Turn.tsx").then((file) => ({ default: file.Turn })));
+const Turn = lazy(async () => {
+  const [file] = await Promise.all([import("./Turn.tsx"), movesCode.fetch(), dialsCode.fetch()]);
+  return { default: file.Turn };
+});
 
 /** Loads “Your turn” when a scene first offers it. Its card comes first, so its controls then appear without a delay. */
 export function LazyTurn(props: TurnProps) {

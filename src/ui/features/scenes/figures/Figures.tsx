@@ -1,8 +1,6 @@
 import { use } from "react";
 import { useStore } from "zustand";
 import { usePage } from "../../../components/lab-context.ts";
-import { lazy } from "../../../components/lazy.tsx";
-import { LazyBoundary } from "../../../components/LazyBoundary.tsx";
 import type { Run } from "../../../store/run.ts";
 import { useIsChildTrack, useLessonPlayer } from "../use-lesson-player.ts";
 import styles from "./Figures.module.css";
@@ -10,11 +8,8 @@ import { FitBox } from "./FitBox.tsx";
 import { Stacked } from "./stacked.ts";
 import { isCanvasFigure } from "./canvas-figure.ts";
 import { LazyFigure } from "./LazyFigure.tsx";
+import { movesCode } from "./picture-code.ts";
 import { useHeldPicture } from "./use-held-picture.ts";
-
-const PartitionLayer = lazy(() =>
-  import("./PartitionLayer.tsx").then((file) => ({ default: file.PartitionLayer })),
-);
 
 const NONE: readonly string[] = [];
 
@@ -64,16 +59,13 @@ function useSmallFigures(): {
 export function ShownFigure({ run }: { readonly run: Run }) {
   const shown = useHeldPicture(run);
   const takesLine = usePage((page) => page.staged?.exercise?.takesLine);
+  const moves = useStore(movesCode);
   if (!shown?.view.shows) return null;
   const name = shown.view.shows;
   return (
     <FitBox key={name} className={styles.large}>
       <LazyFigure name={name} {...shown} className={styles.shown} />
-      {takesLine && run.figures[name]?.type === "illustration" && (
-        <LazyBoundary>
-          <PartitionLayer />
-        </LazyBoundary>
-      )}
+      {takesLine && moves && run.figures[name]?.type === "illustration" && <moves.PartitionLayer />}
     </FitBox>
   );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from "react";
+import { useLayoutEffect, useRef, useState } from "react";
 import { extensions, splitLine, type Point } from "../../../illustrations/kit/strokes.ts";
 import { useLab } from "../../../components/lab-context.ts";
 import type { Lab } from "../../../store/lab.ts";
@@ -16,7 +16,7 @@ export function PartitionLayer({ onPartition }: PartitionLayerProps) {
   const lab = useLab();
   const ref = useRef<SVGSVGElement>(null);
   const [line, setLine] = useState<DrawnLine | null>(null);
-  useEffect(() => {
+  useLayoutEffect(() => {
     const surface = ref.current!.parentElement!;
     // Nodes can move, so the partition comes from the line as the user last saw it.
     let shown: DrawnLine | null = null;

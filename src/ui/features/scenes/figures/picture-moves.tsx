@@ -12,6 +12,8 @@ import type { Lab } from "../../../store/lab.ts";
 import type { Run } from "../../../store/run.ts";
 import { Badge } from "./Badge.tsx";
 
+export { PartitionLayer } from "./PartitionLayer.tsx";
+
 interface Situation {
   readonly lab: Lab;
   readonly run: Run;

@@ -4,10 +4,8 @@ import { useLab, usePage } from "../../../components/lab-context.ts";
 import type { Environment } from "../../../illustrations/kit/drawing.ts";
 import type { Run } from "../../../store/run.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
-import { useCode } from "./use-code.ts";
+import { dialsCode } from "./picture-code.ts";
 import { WhichRun } from "./which-run.ts";
-
-const loadDials = () => import("./dials.ts");
 
 /** Connects a picture's handles to the open toy or exercise. */
 export function useDials(run: Run): Environment["dialFor"] {
@@ -16,7 +14,7 @@ export function useDials(run: Run): Environment["dialFor"] {
   const which = use(WhichRun);
   const manifest = usePage((page) => page.manifest);
   const { lesson, scene, part, toy, exercise, settled } = useStore(player.state);
-  const code = useCode(loadDials, (toy ?? exercise) !== null);
+  const code = useStore(dialsCode);
   return (setting, stops = []) => {
     if (!code || !manifest) return null;
     const playing = player.exercise?.playing;

@@ -11,7 +11,7 @@ import { progress } from "../../../store/progress.ts";
 import type { Run } from "../../../store/run.ts";
 import { withWrongAnswers, wrongAnswersIn } from "../../overlays/wrong-answers.ts";
 import { useLessonPlayer } from "../use-lesson-player.ts";
-import { useCode } from "./use-code.ts";
+import { movesCode, planCode } from "./picture-code.ts";
 import { useDials } from "./use-dials.ts";
 
 /** Renders the component again when a font has loaded, because text then has other widths. */
@@ -27,9 +27,6 @@ function useFontChanges(): void {
   }, []);
 }
 
-const loadMoves = () => import("./picture-moves.tsx");
-const loadPlanning = () => import("../../final-challenge/picture-plan.tsx");
-
 /**
  * Returns what the kit needs. In a role-play, `deciding` is the learner's node until the current choice is made, and
  * `willDecide` is that node until the last one is.
@@ -44,9 +41,18 @@ export function usePageEnvironment(
   const staged = usePage((page) => page.staged);
   const lab = useLab();
   const player = useLessonPlayer();
-  const { lesson, scene, role, settled, exercise, challenge } = useStore(player.state);
-  const code = useCode(loadMoves, exercise !== null);
-  const planning = useCode(loadPlanning, challenge !== null);
+  const {
+    id: lessonId,
+    lesson,
+    scene,
+    part,
+    role,
+    settled,
+    exercise,
+    challenge,
+  } = useStore(player.state);
+  const code = useStore(movesCode);
+  const planning = useStore(planCode);
   const dialFor = useDials(run);
   const rolePlay = role ? lesson?.scenes[scene]?.rolePlay : undefined;
   const isAsking = player.role?.isAsking === true;
@@ -89,10 +95,9 @@ export function usePageEnvironment(
     isOffered: (label) => offered.some(({ text }) => text === label),
     dialFor,
     onSolved() {
-      const { id, part } = player.state.getState();
       const beat = lesson?.scenes[scene]?.parts[part];
       if (beat?.type === "beat" && beat.isPuzzle)
-        progress.done({ lesson: id!, what: "puzzle", id: String(scene + 1) });
+        progress.done({ lesson: lessonId!, what: "puzzle", id: String(scene + 1) });
     },
     ...(challenge && planning?.planControls(challenge)),
   };
