@@ -75,6 +75,25 @@ test("a puzzle keeps the focus between moves, and keeps its solution after a res
   await expect(picture).toContainText(/Found\s*in\s*3\s*hops/);
 });
 
+test("leaving a puzzle right after solving it still earns its star", async ({ page }) => {
+  const [beat, ...moves] = SOLUTIONS["two-generals/tcp"]!;
+  const picture = page.locator("#stage [data-illustration]");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  // The celebration waits half a second, so this keeps it from ever starting.
+  await page.addInitScript(() => {
+    const setTimeout = window.setTimeout.bind(window);
+    Object.assign(window, {
+      setTimeout: (act: () => void, ms = 0) => (ms === 500 ? 0 : setTimeout(act, ms)),
+    });
+  });
+  await page.goto(`./#/two-generals?scene=${beat}`);
+  for (const name of moves) await picture.getByRole("button", { name: String(name) }).click();
+  await expect(picture.locator("[data-puzzle]")).toHaveAttribute("data-puzzle", "solved");
+  await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
+  await page.getByRole("button", { name: "Back", exact: true }).click();
+  await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+});
+
 test.describe("a drag in a puzzle", () => {
   test.use({ hasTouch: true, contextOptions: { reducedMotion: "reduce" } });
 
