@@ -13,7 +13,7 @@ test("the learner recruits a traitor in the picture", async ({ page }) => {
   await reader.button("Your turn").click();
   await page.locator('#stage [data-subject="node g3"]').tap();
   await page.getByRole("menuitem", { name: /alternates its story/ }).tap();
-  await expect(page.getByText("Carl turns Byzantine").first()).toBeVisible();
+  await expect(page.getByText("You turned Carl into a traitor")).toBeVisible();
   await new Lab(page).goTo(4);
   await expect(reader.caption).toHaveText("Solved!");
 });

@@ -192,7 +192,7 @@ test.describe("on a slow network", () => {
     const from = { x: x + width * 0.58, y: y + 8 };
     await dragWithMouse(page, from, { ...from, y: y + height - 8 });
     await page.mouse.up();
-    await expect(new Reader(page).text).toContainText("A partition separates A, B, C, and Alice");
+    await expect(new Reader(page).text).toContainText("You separated A, B, C, and Alice");
     await page.unrouteAll({ behavior: "ignoreErrors" });
   });
 
@@ -328,7 +328,7 @@ test("in a partition exercise, drawing a line on the picture creates a partition
   await page.mouse.down();
   await page.mouse.move(x + width * 0.58, y + height - 8, { steps: 8 });
   await page.mouse.up();
-  await expect(new Reader(page).text).toContainText("A partition separates A, B, C, and Alice");
+  await expect(new Reader(page).text).toContainText("You separated A, B, C, and Alice");
 });
 
 test("T opens the exercise and focuses its tools, and Space plays it", async ({ page }) => {

@@ -10,7 +10,7 @@ test("a finger can set a clock", async ({ page }) => {
   await page.goto("./#/clock-skew?scene=1.exercise");
   const thumb = await centerOf(page.locator('[data-setting="clock n2"] circle').first());
   await swipe(page, thumb, { x: thumb.x - 70, y: thumb.y - 30 });
-  await expect(new Reader(page).text).toContainText("B’s clock is now 3.0 s behind.");
+  await expect(new Reader(page).text).toContainText("You set B’s clock 3 s behind.");
 });
 
 test("a tap right after a quick drag isn't ignored", async ({ page }) => {

@@ -37,7 +37,7 @@ test("in an exercise, a drag is one move, which can fail or win", async ({ page 
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.goto("./#/clock-skew?scene=1.exercise");
-  const moves = reader.text.getByRole("button", { name: /clock is now/ });
+  const moves = reader.text.getByRole("button", { name: /You set .* clock/ });
   const windAndFinish = async (by: number): Promise<void> => {
     const thumb = await thumbOf(page, "clock n2");
     await dragWithMouse(page, thumb, { x: thumb.x + by, y: thumb.y });

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { intervention } from "../sim/testing/arbitraries.ts";
 import { chatterLesson } from "../sdk/testing/chatter-lesson.ts";
 import { describeIntervention } from "./describe-intervention.ts";
+import { loadScenario } from "./scenarios.ts";
 
 test("every intervention is described by a sentence in both wordings", () => {
   const scenario = chatterLesson();
@@ -48,4 +49,17 @@ test.each([
 ] as const)("a latency change gives the new delay: %j", (latency, sentence) => {
   const change = { type: "latency", link: null, latency } as const;
   expect(describeIntervention(change, chatterLesson(), String).expert).toMatch(sentence);
+});
+
+test("a lie quotes only the words that the node says", async () => {
+  const scenario = (await loadScenario("pbft"))!;
+  const lie = { type: "lie", node: "r0", to: "r1", topic: "pre-prepare" } as const;
+  const sentences = ["swapped", "forged", "truth"].map(
+    (claim) => describeIntervention({ ...lie, claim }, scenario, String).expert,
+  );
+  expect(sentences).toEqual([
+    "r0 now says the reverse when telling r1 about the order of the requests.",
+    "r0 now says “Atlantis” when telling r1 about the order of the requests.",
+    "r0 now tells r1 the truth about the order of the requests.",
+  ]);
 });

@@ -6,7 +6,7 @@ import { listOf } from "../sim/text/plural.ts";
 import type { Latency } from "../sim/conditions.ts";
 import type { Intervention, LinkRef, MessageId } from "../sim/intervention.ts";
 import { describeOperation } from "../sim/operation.ts";
-import { topicInfos } from "../sim/byzantine.ts";
+import { NOTHING, topicInfos, TRUTH } from "../sim/byzantine.ts";
 import type { LessonScenario } from "../sdk/lesson-scenario.ts";
 import { formatIntervention } from "../sim/script-text.ts";
 import { formatSpan } from "../sim/time.ts";
@@ -94,16 +94,19 @@ export function describeIntervention(
       );
       return kind
         ? atLevels(
-            `${what.node} stops playing fair: ${kind.label}.`,
-            `${what.node} turns Byzantine: ${kind.label}.`,
+            `${what.node} stops playing fair and ${kind.label}.`,
+            `${what.node} turns Byzantine and ${kind.label}.`,
           )
         : inBothWordings(`${what.node} is honest again.`);
     }
     case "lie": {
       const topic = topicInfos(scenario).find(({ id }) => id === what.topic);
       const claim = topic?.claims.find(({ id }) => id === what.claim)?.label ?? what.claim;
+      const about = `about ${topic?.label ?? what.topic}.`;
       return inBothWordings(
-        `${what.node} now tells ${what.to} “${claim}” about ${topic?.label ?? what.topic}.`,
+        what.claim === TRUTH || what.claim === NOTHING
+          ? `${what.node} now tells ${what.to} ${claim} ${about}`
+          : `${what.node} now says ${claim.replace(/^\w+$/, "“$&”")} when telling ${what.to} ${about}`,
       );
     }
     case "latency":

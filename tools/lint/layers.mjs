@@ -337,6 +337,11 @@ export const LAYERS = [
     packages: "any",
   },
   {
+    name: "features and worker test",
+    files: /^ui\/features\/scenes\/attempts\.slow\.test\.ts$/,
+    imports: ["features", "store", "worker", "messages", "catalog"],
+  },
+  {
     name: "features",
     files: /^ui\/features\//,
     imports: [

@@ -1,5 +1,6 @@
 import { usePage } from "../../components/lab-context.ts";
-import { describeMove, ROUNDING } from "./attempt-events.ts";
+import { ROUNDING } from "./attempt-events.ts";
+import { describeMove } from "./describe-move.ts";
 import styles from "./Timeline.module.css";
 import { ForecastMark, GoalMark, MoveMark } from "./TimelineMarks.tsx";
 import { useAttemptEvents } from "./use-attempt-events.ts";
@@ -22,9 +23,9 @@ export function ExerciseForecast() {
   const player = useLessonPlayer();
   const attempt = useAttemptEvents();
   const rows = usePage((page) => page.shown.rows);
-  const parameters = usePage((page) => page.manifest?.parameters);
-  if (!attempt) return null;
-  const { exercise, forecast, moves, solvedAt } = attempt;
+  const manifest = usePage((page) => page.manifest);
+  if (!attempt || !manifest) return null;
+  const { lesson, exercise, forecast, moves, solvedAt } = attempt;
   const isSolved = solvedAt !== null;
   const { win = "You reached the goal." } = exercise;
   if (forecast.length === 0) return null;
@@ -36,7 +37,7 @@ export function ExerciseForecast() {
         mark: <ForecastMark state={event.state} number={event.number} />,
       })),
     ...moves.slice(-MAX_MOVES).flatMap((move) => {
-      const text = describeMove(move, exercise, parameters ?? [], rows.all);
+      const text = describeMove(move, { lesson, exercise, manifest, rows: rows.all });
       const mark = <MoveMark type={move.type} />;
       return text === null ? [] : { at: move.at, text, state: "move" as const, mark };
     }),

@@ -1,6 +1,7 @@
 import { Flag } from "lucide-react";
-import type { ReactNode } from "react";
-import { useRun } from "../../components/lab-context.ts";
+import { useLayoutEffect, useRef, type ReactNode } from "react";
+import { useLab, useRun } from "../../components/lab-context.ts";
+import { useWidth } from "../../components/use-measurement.ts";
 import { useTimeSlider } from "../playback/use-time-slider.ts";
 import { seconds, spoken } from "../times.ts";
 import { ROUNDING } from "./attempt-events.ts";
@@ -26,24 +27,44 @@ interface TimelineProps {
   readonly moves?: readonly Mark[];
 }
 
+/** The least distance between the centers of two marks, in CSS pixels. It leaves room to stop between them. */
+const MARK_ROOM = 36;
+/** A break says what it means if its stretch is at least this long, in CSS pixels. */
+const LABEL_ROOM = 116;
+
 const percent = (place: number): string => `${100 * place}%`;
 
 /** The clock and timeline of an exercise or a round, with a playhead that the learner can drag. */
 export function Timeline({ from, to, seek, events = [], moves = [] }: TimelineProps) {
+  const { live } = useLab();
   const time = useRun((run) => run.time);
   const isChild = useIsChildTrack();
   const times = events.map(({ at }) => at);
-  const { places, placeOf, timeAt } = timeScale(from, to, times);
+  const [track, width] = useWidth();
+  const { places, breaks, placeOf, timeAt } = timeScale(from, to, times, MARK_ROOM / width);
+  const longest = breaks.toSorted((a, b) => a.length - b.length).at(-1);
   const marks = times.map((at, i) => ({ place: places[i]!, time: at + ROUNDING }));
   const slider = useTimeSlider({ from, timeAt, marks, seek: async (wanted) => seek?.(wanted) });
+  const clock = useRef<HTMLSpanElement>(null);
+  const played = useRef<HTMLSpanElement>(null);
+  const head = useRef<HTMLSpanElement>(null);
+  // The clock and the playhead follow every frame, as the picture does, so they don't pass through React.
+  useLayoutEffect(() => {
+    const draw = (run: { readonly time: number }): void => {
+      const place = placeOf(run.time);
+      played.current!.style.transform = `scaleX(${place})`;
+      head.current!.style.transform = `translateX(${percent(place)})`;
+      const text = seconds(run.time, to - from < 5_000_000 ? 2 : 1);
+      if (clock.current && clock.current.textContent !== text) clock.current.textContent = text;
+    };
+    draw(live.getState());
+    return live.subscribe(draw);
+  });
   return (
     <div className={styles.timeline}>
-      {!isChild && (
-        <span role="timer" aria-label="Simulated time">
-          {seconds(time, to - from < 5_000_000 ? 2 : 1)}
-        </span>
-      )}
+      {!isChild && <span ref={clock} role="timer" aria-label="Simulated time" />}
       <div
+        ref={track}
         role="slider"
         tabIndex={0}
         aria-label="Time"
@@ -55,7 +76,15 @@ export function Timeline({ from, to, seek, events = [], moves = [] }: TimelinePr
         className={styles.slider}
         {...(seek && slider)}
       >
-        <span className={styles.played} style={{ width: percent(placeOf(time)) }} />
+        <span ref={played} className={styles.played} />
+        {breaks.map((one, i) => (
+          <span key={i} data-break className={styles.break} style={{ left: percent(one.place) }}>
+            {one === longest && one.length * width >= LABEL_ROOM && (
+              <span>{isChild ? "long wait" : "not to scale"}</span>
+            )}
+          </span>
+        ))}
+        <span ref={head} data-playhead className={styles.head} />
         {events.map(({ title, mark }, i) => (
           <span
             key={i}

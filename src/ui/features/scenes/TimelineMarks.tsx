@@ -1,5 +1,5 @@
-/** The marks that an exercise's timeline and its forecast have in common. */
-import { Check, Settings2, Star, X } from "lucide-react";
+/** The marks on an exercise's timeline and in its forecast. */
+import { Check, Mail, Settings2, Star, X } from "lucide-react";
 import { ACTION_ICONS } from "../../components/action-icons.ts";
 import type { ForecastEvent } from "./attempt-events.ts";
 import styles from "./Timeline.module.css";
@@ -10,6 +10,15 @@ export function ForecastMark({ state, number }: Pick<ForecastEvent, "state" | "n
       {state === "upcoming" && number}
       {state === "happened" && <Check />}
       {state === "prevented" && <X />}
+    </span>
+  );
+}
+
+/** Marks a message that the learner's move causes. */
+export function EffectMark() {
+  return (
+    <span className={styles.effect} data-effect aria-hidden="true">
+      <Mail />
     </span>
   );
 }

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import { movesAmong, type Move } from "../../store/exercise-retry.ts";
-import { describeMove, forecastAt } from "./attempt-events.ts";
+import { findEffects, forecastAt } from "./attempt-events.ts";
 
 const step = (at: number, text: string, event: number | null = null): Move => ({
   at,
@@ -32,24 +32,21 @@ test("dragging a slider is one move", () => {
   expect(movesAmong(moves, [])).toEqual(moves.slice(1));
 });
 
-test("a move is described in the words of its button or its message", () => {
-  const rows = [
-    { id: 1, type: "send", node: "c1", peer: "n1", message: 7, label: "request" },
-    { id: 2, type: "intervention", node: null, message: 7, label: "", expert: "You crashed n1." },
+/** Returns the rows of a message that takes 10 µs. Its ID is the time at which it's sent. */
+const message = (time: number, node: string, peer: string, label: string): TraceRow[] =>
+  [
+    { id: time, time, type: "send", node, peer, message: time, label, messageType: label },
+    { id: time + 10, time: time + 10, type: "deliver", node: peer, peer: node, message: time },
   ].map((row: object) => row as TraceRow);
-  const exercise = {
-    requests: [{ client: "c1", label: "Look", line: "client c1 read x" }],
-    timers: [{ timer: "gossip", label: "Tell a friend" }],
-  };
-  const lines = ["client c1 read x", "fire n2 gossip", "drop m7", "set w 0.25", "crash n1"];
-  const values = [{ value: "0.25", label: "25%" }];
-  const parameters = [{ id: "w", label: "Weight of n1", help: "", values }];
-  expect(lines.map((line) => describeMove(step(1, line, 2), exercise, parameters, rows))).toEqual([
-    "c1: Look",
-    "n2: Tell a friend",
-    "You dropped a message from c1 to n1 (request).",
-    "You set Weight of n1 to 25%.",
-    "You crashed n1.",
-  ]);
-  expect(describeMove(step(9, "crash n1"), exercise, parameters, rows)).toBeNull();
+
+test("only the new messages between visible nodes are effects, and a repeated one counts once per move", () => {
+  const untouched = message(100, "a", "b", "request");
+  const attempt = [
+    ...untouched,
+    ...message(200, "a", "b", "retry"),
+    ...message(300, "a", "hidden", "log"),
+    ...message(400, "a", "b", "retry"),
+  ];
+  expect(findEffects(attempt, untouched, [50], ["a", "b"])).toEqual([205]);
+  expect(findEffects(attempt, untouched, [50, 205], ["a", "b"])).toEqual([205, 405]);
 });

@@ -1,8 +1,6 @@
-/** Lists what happens in an attempt at an exercise: the events in its forecast, and the learner's moves. */
+/** Lists what happens in an attempt at an exercise: the events in its forecast, and the effects of the learner's moves. */
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
-import type { Manifest } from "../../../worker/messages/manifest.ts";
-import type { Move } from "../../store/exercise-retry.ts";
 
 export interface ForecastEvent {
   /** The event's time, in simulated µs. */
@@ -30,37 +28,53 @@ export function forecastAt(
 /** A forecast's times are rounded to the nearest ms, so an event has surely happened this many µs later. */
 export const ROUNDING = 1_000;
 
-const MESSAGE_VERBS: Readonly<Record<string, string>> = {
-  drop: "dropped",
-  duplicate: "duplicated",
-  deliver: "hurried",
-};
+/** Only this many effects are marked, so that they fit on a phone's timeline. Those of the latest move come first. */
+const MAX_EFFECTS = 4;
 
 /**
- * Describes a move in the words of the exercise's own controls. Returns null if the run hasn't reached it yet. Labels
- * aren't quoted, because IDs in quotation marks don't get display names.
+ * Finds the new messages that the learner's moves cause, and returns a moment at which each one is in flight, in
+ * ascending order. After each move, only a sender's first message of each type counts, so heartbeats don't fill the
+ * timeline. All times are in simulated µs.
+ *
+ * @param attempt The whole run with the moves.
+ * @param untouched The whole run without them.
+ * @param moves The moves' times, in ascending order.
+ * @param cast The IDs of the nodes that the exercise shows.
  */
-export function describeMove(
-  { text, event }: Move,
-  { requests, timers }: Pick<Exercise, "requests" | "timers">,
-  parameters: Manifest["parameters"],
-  rows: readonly TraceRow[],
-): string | null {
-  const row = rows.findLast(({ id }) => id === event);
-  if (!row) return null;
-  const [verb = "", subject = "", detail] = text.split(" ");
-  const label =
-    requests?.find(({ line }) => line === text)?.label ??
-    (verb === "fire" ? timers.find(({ timer }) => timer === detail)?.label : undefined);
-  if (label !== undefined) return `${subject}: ${label}`;
-  const parameter = verb === "set" ? parameters.find(({ id }) => id === subject) : undefined;
-  const chosen = parameter?.values.find(({ value }) => value === detail)?.label ?? detail;
-  if (parameter) return `You set ${parameter.label} to ${chosen}.`;
-  const sent = rows.find(({ message, node }) => `m${message}` === subject && node !== null);
-  if (sent && verb in MESSAGE_VERBS)
-    return `You ${MESSAGE_VERBS[verb]} a message from ${sent.node} to ${sent.peer} (${sent.label}).`;
-  const [, from, to] = /^cut (\w+)-(\w+)$/.exec(text) ?? [];
-  if (from) return `You cut the link between ${from} and ${to}.`;
-  // The event log's sentences can have bold markers, but this list is plain text.
-  return row.expert.replaceAll("**", "");
+export function findEffects(
+  attempt: readonly TraceRow[],
+  untouched: readonly TraceRow[],
+  moves: readonly number[],
+  cast: readonly string[],
+): readonly number[] {
+  const keyOf = ({ time, node, peer, label }: TraceRow) => `${time} ${node} ${peer} ${label}`;
+  const expected = new Set(untouched.filter(({ type }) => type === "send").map(keyOf));
+  const caused = attempt.filter(
+    (row) =>
+      row.type === "send" &&
+      cast.includes(row.node!) &&
+      cast.includes(row.peer!) &&
+      !expected.has(keyOf(row)),
+  );
+  const halfway = (sent: TraceRow): number => {
+    const end = attempt.find(({ id, message }) => id > sent.id && message === sent.message);
+    return Math.round((sent.time + (end ?? sent).time) / 2);
+  };
+  return moves
+    .flatMap((at, i) =>
+      caused
+        .filter(({ time }) => at <= time && time < (moves[i + 1] ?? Infinity))
+        .filter(isFirstBy(({ node, messageType }) => `${node} ${messageType}`))
+        .filter(isFirstBy(({ time }) => time))
+        .slice(0, MAX_EFFECTS)
+        .map(halfway),
+    )
+    .slice(-MAX_EFFECTS)
+    .toSorted((a, b) => a - b);
+}
+
+/** Creates a filter that keeps the first row with each key. */
+function isFirstBy(keyOf: (row: TraceRow) => string | number): (row: TraceRow) => boolean {
+  const seen = new Set<string | number>();
+  return (row) => seen.size < seen.add(keyOf(row)).size;
 }

@@ -13,6 +13,7 @@ export function useAttemptEvents() {
   if (!attempt || !exercise) return null;
   const { status, setup, began } = attempt;
   return {
+    lesson,
     exercise,
     began,
     time,
