@@ -111,7 +111,6 @@ const withGateways = (ids: readonly string[]) => ({
     "“/films”": "movies",
     "“/tickets”": "tickets",
     "A theater with no gateway": "The movie club",
-    "Not simulated": "Just pretend",
     "both services": "both desks",
     floods: "runs to",
     "No key check!": "No card check!",

@@ -74,6 +74,9 @@ async function expectToDraw(
     const at = markup.search(/NaN|undefined|Infinity|\[object|(width|height| r)="-\d/);
     const broken = at < 0 ? undefined : markup.slice(Math.max(0, at - 60), at + 20);
     expect(broken, `${name}, ${width} wide, in ${where}`).toBeUndefined();
+    // A picture without any facts can't be showing the run.
+    if (facts === null || JSON.stringify(facts) === "{}")
+      expect(markup, `${name}, ${width} wide, needs an ExampleTag`).toMatch(/>(Sketch|Pretend)</);
   }
 }
 

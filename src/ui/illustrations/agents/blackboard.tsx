@@ -107,7 +107,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
       <g aria-live="polite">
         <Chip x={width / 2} y={1.4 * font} {...verdictOf(desk)} look="solid" size={font + 1} />
       </g>
-      <ExampleTag x={width - 6} y={4.4 * font} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={4.4 * font} anchor="end" size={13} />
       <At x={width / 2} y={boardY}>
         <Page
           {...{ dishes, erased }}

@@ -41,7 +41,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly string[
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      <ExampleTag x={width - 6} y={24} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={24} anchor="end" size={13} />
       <At x={0.12 * width} y={0.14 * height} scale={height / 370}>
         <Robot hue="orange" face={isWon ? "proud" : "glum"} />
       </At>

@@ -5,6 +5,7 @@ import {
   Bubble,
   Chip,
   Emblem,
+  ExampleTag,
   Person,
   SCENERY,
   Text,
@@ -101,6 +102,11 @@ function Picture({ facts: { steps, accuracy }, width, height }: PictureProps<Len
           size={font}
         />
       </At>
+      <ExampleTag
+        x={(width > 500 ? 0.35 : 0.595) * width}
+        y={width > 500 ? 20 : height - 16}
+        size={13}
+      />
     </>
   );
 }

@@ -95,7 +95,7 @@ function Picture(props: PictureProps<Remedy>) {
   return (
     <>
       <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
-      <ExampleTag x={width / 2} y={26} size={13} isStacked={width < 500} />
+      <ExampleTag x={width / 2} y={26} size={13} />
       {["n1", "n2"].map((id, side) => (
         <Machine
           key={id}

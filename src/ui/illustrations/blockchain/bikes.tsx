@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  ExampleTag,
   Panel,
   Person,
   SCENERY,
@@ -79,6 +80,7 @@ function Picture({ facts: { rows }, width, height }: PictureProps<Risks>) {
           ))}
         </At>
       ))}
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </g>
   );
 }

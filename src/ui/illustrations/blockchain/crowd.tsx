@@ -48,7 +48,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
-      <ExampleTag x={10} y={30} anchor="start" size={13} isStacked />
+      <ExampleTag x={10} y={30} anchor="start" size={13} />
       <Chip
         x={width - 10}
         y={26}

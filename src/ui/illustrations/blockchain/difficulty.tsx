@@ -104,7 +104,7 @@ function Picture({ width, height }: PictureProps<null>) {
         size={size}
         text={`On average, a block is found every ${interval} s.\nIt takes ${DELAY} s to reach the other miners.`}
       />
-      <ExampleTag x={width - 8} y={0.085 * height} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 8} y={0.085 * height} anchor="end" size={13} />
       <Blocks {...pace} width={width} height={height} />
       <Person
         id="Adam"

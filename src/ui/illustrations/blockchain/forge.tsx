@@ -59,7 +59,7 @@ function Picture({ width, height }: PictureProps<null>) {
         }
       />
       <Cheer when={isForged} />
-      <ExampleTag x={width - 8} y={0.13 * height} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 8} y={0.13 * height} anchor="end" size={13} />
       {nonces.map((nonce, i) => {
         const hash = hashes[i + 1]!;
         const hue = hash < TARGET ? "good" : "bad";

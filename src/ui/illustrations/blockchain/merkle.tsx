@@ -81,7 +81,7 @@ function Picture({ facts: { payments, levels, edits }, width, height }: PictureP
           hue={isEditing ? "bad" : "blue"}
         />
       </At>
-      <ExampleTag x={10} y={42} anchor="start" size={13} isStacked />
+      <ExampleTag x={10} y={42} anchor="start" size={13} />
       {(edits[position - 1] ?? levels).map((hashes, depth) =>
         hashes.map((hash, i) => {
           const hue = hash === levels[depth]![i] ? "blue" : "bad";

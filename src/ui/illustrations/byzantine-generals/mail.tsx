@@ -3,6 +3,7 @@ import type { Cost } from "../../../protocols/byzantine-generals/close-ups.ts";
 import {
   At,
   Envelope,
+  ExampleTag,
   SCENERY,
   Scenery,
   Text,
@@ -67,6 +68,7 @@ function Picture({ facts, width, height }: PictureProps<Cost>) {
           </At>
         );
       })}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </g>
   );
 }

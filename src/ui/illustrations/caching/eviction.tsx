@@ -1,6 +1,14 @@
 /** A full chalkboard above the reads that filled it, and one more menu that doesn't fit. */
 import type { Eviction } from "../../../protocols/caching/eviction.ts";
-import { Arrow, At, Chip, Person, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Chip,
+  ExampleTag,
+  Person,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
 
 function Menu({ day, dish, size }: Eviction["next"] & { size: number }) {
@@ -72,6 +80,7 @@ function Picture({ facts: { reads, next, isDone }, width, height }: PictureProps
         to={[width - board.x, height - 26]}
         label="the reads, in order"
       />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

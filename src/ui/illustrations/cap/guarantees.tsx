@@ -5,6 +5,7 @@ import {
   Bubble,
   Chip,
   color,
+  ExampleTag,
   Mark,
   Person,
   Text,
@@ -67,42 +68,46 @@ function Picture({ width, height }: PictureProps<null>) {
   const [rx, ry] = [Math.min(200, width / 3.16), height / 2.87];
   const [large, small] = isWide ? [23, 16] : [14, 13];
   return (
-    <At x={width / 2} y={1.345 * ry}>
-      {CIRCLES.map(({ name, hue, center: [x, y] }) => (
-        <ellipse
-          key={name}
-          cx={x * rx}
-          cy={y * ry}
-          rx={rx}
-          ry={ry}
-          strokeWidth={3}
-          fillOpacity={0.16}
-          style={{ fill: color(hue), stroke: color(hue) }}
-        />
-      ))}
-      {CIRCLES.map(({ name, meaning, hue, label: [x, y] }) => (
-        <At key={name} x={x * rx} y={y * ry}>
-          <Text y={-12} text={name} hue={hue} size={large} weight={800} />
-          <Text
-            y={x === 0 || isWide ? 14 : 16}
-            text={meaning}
-            size={small}
-            max={x === 0 ? 1.6 * rx : 0.72 * rx}
+    <>
+      <At x={width / 2} y={1.345 * ry}>
+        {CIRCLES.map(({ name, hue, center: [x, y] }) => (
+          <ellipse
+            key={name}
+            cx={x * rx}
+            cy={y * ry}
+            rx={rx}
+            ry={ry}
+            strokeWidth={3}
+            fillOpacity={0.16}
+            style={{ fill: color(hue), stroke: color(hue) }}
           />
-        </At>
-      ))}
-      {PAIRS.map(({ name, price, x, y }) => (
-        <At key={name} x={x * rx} y={y * ry}>
-          <Chip y={-2} text={name} hue="ink" look="solid" size={large} />
-          <Chip y={large + 6} text={price} hue="warning" size={small} />
-        </At>
-      ))}
-      {isWide && PAIRS.map((pair) => <Victim key={pair.name} pair={pair} />)}
-      <Chip y={-0.86 * ry} text="CA" look="gone" size={large} />
-      <Text y={-0.64 * ry} text="not a choice" size={small} />
-      <Mark kind="cross" y={-0.2 * ry} size={1.5 * large} />
-      <Text y={0.02 * ry} text="impossible" hue="bad" size={small} />
-    </At>
+        ))}
+        {CIRCLES.map(({ name, meaning, hue, label: [x, y] }) => (
+          <At key={name} x={x * rx} y={y * ry}>
+            <Text y={-12} text={name} hue={hue} size={large} weight={800} />
+            <Text
+              y={x === 0 || isWide ? 14 : 16}
+              text={meaning}
+              size={small}
+              max={x === 0 ? 1.6 * rx : 0.72 * rx}
+            />
+          </At>
+        ))}
+        {PAIRS.map(({ name, price, x, y }) => (
+          <At key={name} x={x * rx} y={y * ry}>
+            <Chip y={-2} text={name} hue="ink" look="solid" size={large} />
+            <Chip y={large + 6} text={price} hue="warning" size={small} />
+          </At>
+        ))}
+        {isWide && PAIRS.map((pair) => <Victim key={pair.name} pair={pair} />)}
+        <Chip y={-0.86 * ry} text="CA" look="gone" size={large} />
+        <Text y={-0.64 * ry} text="not a choice" size={small} />
+        <Mark kind="cross" y={-0.2 * ry} size={1.5 * large} />
+        <Text y={0.02 * ry} text="impossible" hue="bad" size={small} />
+      </At>
+
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+    </>
   );
 }
 

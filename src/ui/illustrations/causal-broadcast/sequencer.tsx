@@ -51,7 +51,7 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
       <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
-      <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} isStacked={!isWide} />
+      <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} />
       <At x={middle} y={8}>
         <Panel x={-desk.width / 2} y={0} {...desk} />
         <Text y={0.2 * desk.height} text={prompt[order.length]!} size={font} />

@@ -1,6 +1,17 @@
 /** The server's work on a normal day and in a storm, as attempts stacked against its capacity. */
 import type { WorstCase } from "../../../protocols/circuit-breaker/store.ts";
-import { At, Chip, EDGE, Envelope, Person, SCENERY, Scenery, Text, tint } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  EDGE,
+  Envelope,
+  ExampleTag,
+  Person,
+  SCENERY,
+  Scenery,
+  Text,
+  tint,
+} from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 import { hueFor } from "./parts/Charts.tsx";
 
@@ -80,6 +91,7 @@ function Picture({ facts: { attempts, load }, width, height }: PictureProps<Wors
           />
         </At>
       ))}
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </>
   );
 }

@@ -8,6 +8,7 @@ import {
   EDGE,
   Emblem,
   Envelope,
+  ExampleTag,
   Explained,
   Head,
   Mark,
@@ -229,6 +230,7 @@ function Picture(picture: PictureProps<Orders>) {
           size={width > 500 ? 17 : 13}
         />
       )}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </g>
   );
 }

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Emblem,
+  ExampleTag,
   Head,
   Mark,
   Panel,
@@ -117,6 +118,7 @@ function Picture({ width, height }: PictureProps<object>) {
           </At>
         );
       })}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

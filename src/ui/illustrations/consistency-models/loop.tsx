@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Chip,
+  ExampleTag,
   Head,
   Panel,
   SCENERY,
@@ -62,6 +63,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Head id="c3" mood="sad" x={-29} y={-12} size={23} />
         </Van>
       </At>
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

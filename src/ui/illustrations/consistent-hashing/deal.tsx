@@ -25,7 +25,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Wall width={width} height={height} />
-      <ExampleTag x={8} y={height - 26} anchor="start" size={13} isStacked />
+      <ExampleTag x={8} y={height - 26} anchor="start" size={13} />
       {[0, 1, 2, 3].map((i) => (
         <At key={i} x={xOf(i)} y={0.15 * height} opacity={i < servers ? 1 : 0.25}>
           <Panel

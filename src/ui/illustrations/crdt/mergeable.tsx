@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Emblem,
+  ExampleTag,
   Mark,
   Panel,
   Person,
@@ -71,6 +72,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Text y={0.3 * row} text={text} size={size} />
         </At>
       ))}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -176,7 +176,7 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
             size={14}
           />
         )}
-        {!outbox && <ExampleTag x={6} y={32} anchor="start" size={13} isStacked />}
+        {!outbox && <ExampleTag x={6} y={32} anchor="start" size={13} />}
         <Arrow from={[source, outbox ? 231 : ROW + 18]} to={[source, 262]} hue="purple" width={3} />
         <At x={source - 44} y={ROAD + 10}>
           <Truck />

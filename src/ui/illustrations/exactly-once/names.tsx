@@ -1,5 +1,5 @@
 /** The three designs, how many times each can run a payment, and what people call it. */
-import { At, Chip, color, Envelope, Panel, SCENERY, Text, tint } from "../kit/index.ts";
+import { At, Chip, color, Envelope, ExampleTag, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
 const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Some books\nsay"];
@@ -78,6 +78,7 @@ function Picture({ width, height }: PictureProps<null>) {
           ))}
         </At>
       ))}
+      <ExampleTag x={width - 6} y={height - 16} anchor="end" size={13} />
     </>
   );
 }

@@ -3,6 +3,7 @@ import type { Hour } from "../../../protocols/failure-detection/forecast.ts";
 import {
   At,
   Bubble,
+  ExampleTag,
   Explained,
   SCENERY,
   Text,
@@ -58,6 +59,7 @@ function Picture({ facts: { perMinute }, width, height }: PictureProps<Hour>) {
         />
       ))}
       <Text x={0.37 * width} y={height - size} text="minutes" size={size} hue="gray" />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

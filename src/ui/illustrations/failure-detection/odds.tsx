@@ -3,6 +3,7 @@ import type { Odds } from "../../../protocols/failure-detection/club.ts";
 import {
   At,
   Chip,
+  ExampleTag,
   Head,
   SCENERY,
   Scenery,
@@ -58,6 +59,7 @@ function Picture({ facts: { climbers, loss, oneIn }, width, height }: PicturePro
           />
         );
       })}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   FAINT,
   SCENERY,
   Scenery,
@@ -120,6 +121,7 @@ function Picture({ facts, width, height }: PictureProps<Levels>) {
           ))}
         </At>
       ))}
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </>
   );
 }

@@ -99,7 +99,7 @@ function Picture({ width, height }: PictureProps<null>) {
         height={0.38 * height}
         style={{ fill: SCENERY.paper }}
       />
-      <ExampleTag x={width - 6} y={24} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={24} anchor="end" size={13} />
       <At x={3 * size} y={0.13 * height}>
         <Person id="bob" shirt={HUES[1]} mood={isFooled ? "worried" : "happy"} size={4.8 * size} />
         <Bubble

@@ -1,6 +1,6 @@
 /** The levels that the lesson has covered so far, and the anomalies that each one lets through. */
 import type { Levels } from "../../../protocols/isolation/charts.ts";
-import { At, Chip, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Chip, ExampleTag, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 
 const [LEFT, TOP] = [124, 40];
 
@@ -34,6 +34,7 @@ function Picture({ facts: { anomalies, levels }, width, height }: PictureProps<L
           ))}
         </At>
       ))}
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </>
   );
 }

@@ -1,17 +1,18 @@
 import type { ComponentProps } from "react";
+import { useEnvironment } from "./drawing.ts";
 import { Explained } from "./Explained.tsx";
 import { Chip } from "./Text.tsx";
 
-interface ExampleTagProps extends Pick<ComponentProps<typeof Chip>, "x" | "y" | "size" | "anchor"> {
-  /** Puts the words on two lines. */
-  readonly isStacked?: boolean;
-}
-
 /** Marks a picture, or a part of one, that shows something that the run doesn't simulate. */
-export function ExampleTag({ isStacked = false, ...place }: ExampleTagProps) {
+export function ExampleTag(
+  place: Pick<ComponentProps<typeof Chip>, "x" | "y" | "size" | "anchor">,
+) {
   return (
-    <Explained as="Worked example: pictures without this tag are simulated">
-      <Chip {...place} text={`Not${isStacked ? "\n" : " "}simulated`} />
+    <Explained
+      as="Sketch: drawn to explain the idea. The other pictures come from real code running on simulated computers."
+      forChild="Pretend: we made this up. In the other pictures, the computer really plays the game."
+    >
+      <Chip {...place} text={useEnvironment().isForChild ? "Pretend" : "Sketch"} />
     </Explained>
   );
 }

@@ -5,6 +5,7 @@ import {
   Bubble,
   Chip,
   Emblem,
+  ExampleTag,
   Panel,
   SCENERY,
   Scenery,
@@ -82,6 +83,7 @@ function Picture({ width, height }: PictureProps<null>) {
         hue="bad"
         size={text}
       />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

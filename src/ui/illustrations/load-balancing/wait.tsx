@@ -5,6 +5,7 @@ import {
   Chip,
   color,
   EDGE,
+  ExampleTag,
   Explained,
   Handle,
   Panel,
@@ -125,6 +126,7 @@ function Picture({ facts: { work, load: asked }, width, height }: PictureProps<L
         ))}
       </At>
       <Handle setting="set load" at={(share) => [xOf(share), floor + 4]} isBare />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -134,7 +134,7 @@ function Picture({ width, height }: PictureProps<null>) {
         text="Microservices"
         size={1.2 * size}
       />
-      {event && <ExampleTag x={width - 6} y={0.34 * top} anchor="end" size={13} />}
+      <ExampleTag x={width - 6} y={0.34 * top} anchor="end" size={13} />
       <At x={one} y={top}>
         <Program {...whole} hue="orange" event={event}>
           {!isForChild && (

@@ -21,7 +21,7 @@ interface SaleProps {
 
 /** Draws one sale, 150 units high. The origin is the middle of its top edge. */
 function Sale({ width, hasHome }: SaleProps) {
-  const [person, leader] = [width / 2 - 46, 0.17 * width];
+  const [person, leader] = [width / 2 - 46, 0.15 * width];
   return (
     <>
       <rect x={-width / 2} width={width} height={150} rx={10} style={{ fill: SCENERY.water }} />
@@ -75,7 +75,7 @@ function Sale({ width, hasHome }: SaleProps) {
 }
 
 function Picture({ width, height }: PictureProps<object>) {
-  const scale = (height - 30) / 300;
+  const scale = (height - 5) / 300;
   return (
     <>
       {[false, true].map((hasHome, i) => (
@@ -83,7 +83,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Sale width={width / scale} hasHome={hasHome} />
         </At>
       ))}
-      <ExampleTag x={width - 4} y={height - 12} anchor="end" size={13} />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

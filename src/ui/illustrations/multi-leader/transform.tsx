@@ -130,7 +130,7 @@ function Picture({ width, height }: PictureProps<object>) {
           </At>
         )}
       </At>
-      <ExampleTag x={width / 2} y={height - 26} size={13} isStacked />
+      <ExampleTag x={width / 2} y={height - 26} size={13} />
       <Cheer when={isSolved} />
     </>
   );

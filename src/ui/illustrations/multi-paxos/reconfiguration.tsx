@@ -153,7 +153,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </Button>
         </At>
       )}
-      <ExampleTag x={width - 6} y={footer} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={footer} anchor="end" size={13} />
       <Thumb
         dial={createDial("Slot for the change", [0, 1, 2, 3], [slot, move], (i) => `slot ${i + 1}`)}
         at={(i) => [xOf(i), belt - bag - (isWide ? 22 : 15)]}

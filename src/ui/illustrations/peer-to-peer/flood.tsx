@@ -7,6 +7,7 @@ import {
   Bubble,
   Chip,
   Emblem,
+  ExampleTag,
   Explained,
   FAINT,
   Head,
@@ -121,6 +122,7 @@ function Picture({ facts: { rings, holder }, width, height }: PictureProps<Flood
         dial={createDial("Hop limit", [1, 2, 3, 4], [ttl, setTtl])}
       />
       <Cheer when={ttl === DISTANCE} />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -6,6 +6,7 @@ import {
   Bubble,
   Chip,
   color,
+  ExampleTag,
   Explained,
   Person,
   SURFACE,
@@ -111,6 +112,7 @@ function Picture({ facts: { size, peers, files, seats }, width, height }: Pictur
           />
         </g>
       </At>
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

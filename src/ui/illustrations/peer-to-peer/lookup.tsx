@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  ExampleTag,
   FAINT,
   Head,
   Panel,
@@ -145,6 +146,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           />
         </>
       )}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   color,
+  ExampleTag,
   FAINT,
   Head,
   SCENERY,
@@ -101,6 +102,7 @@ function Picture({ facts: { peers, flooded, routed }, width, height }: PicturePr
           <Text y={radius + 76} text={risk} max={2 * radius} hue="bad" size={isWide ? 17 : 13} />
         </At>
       ))}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

@@ -8,6 +8,7 @@ import {
   Chip,
   color,
   Emblem,
+  ExampleTag,
   Person,
   SURFACE,
   Text,
@@ -192,6 +193,7 @@ function Ring({ facts, width, height }: Props) {
         )}
       </At>
       <Cheer when={isSolved} />
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </>
   );
 }

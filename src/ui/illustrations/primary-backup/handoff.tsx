@@ -118,7 +118,7 @@ function Picture({ width, height }: PictureProps<object>) {
         hue="blue"
         size={13 * scale}
       />
-      <ExampleTag x={done === 2 ? 50 : width - 50} y={160 * scale} size={13} isStacked />
+      <ExampleTag x={done === 2 ? 50 : width - 50} y={160 * scale} size={13} />
       <g aria-live="polite">
         <Chip
           x={width / 2}

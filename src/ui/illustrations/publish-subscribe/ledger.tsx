@@ -107,7 +107,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Attempt[]>) {
         rx={10}
         fill={SCENERY.grass}
       />
-      <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
+      <ExampleTag x={4} y={21} anchor="start" size={13} />
       <Cheer when={isShared && result?.isOver === true} />
       <g transform={`scale(${scale}) translate(${half})`}>
         <Text

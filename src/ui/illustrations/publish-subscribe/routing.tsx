@@ -145,7 +145,7 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
         rx={10}
         fill={SCENERY.grass}
       />
-      <ExampleTag x={4} y={21} anchor="start" size={13} isStacked />
+      <ExampleTag x={4} y={21} anchor="start" size={13} />
       <Cheer when={isSolved(filters)} />
       <g transform={`scale(${scale})`}>
         <At x={width / scale / 2 + (width > 500 ? 0 : 48)} y={20}>

@@ -42,7 +42,7 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
       <Scenery y={floor} width={width} height={height - floor} rx={6} fill={SCENERY.sand} />
-      <ExampleTag x={width - 6} y={26} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={26} anchor="end" size={13} />
       <At x={0.22 * width} y={header / 2 + 4}>
         <Person id="c1" size={header - 4} mood={isCalled ? (isWon ? "sad" : "happy") : "worried"} />
         <Bubble

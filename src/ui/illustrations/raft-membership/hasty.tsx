@@ -72,7 +72,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Scenery width={width} height={height} rx={10} fill={SCENERY.grass} />
       <rect width={width} height={header} rx={10} style={{ fill: SCENERY.paper }} />
       <Text x={12} y={header / 2} anchor="start" max={width - 96} text={task} size={text + 1} />
-      <ExampleTag x={width - 6} y={header / 2} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={header / 2} anchor="end" size={13} />
       <At x={middle} y={pivot}>
         <Plank {...sides} stand={stand} text={text} />
       </At>

@@ -75,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
         rx={6}
         fill={SCENERY.sand}
       />
-      <ExampleTag x={width - 6} y={26} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={26} anchor="end" size={13} />
       {TRIALS.map((each, i) => (
         <At key={each} x={10 + button / 2 + i * (button + 12)} y={28}>
           <Button

@@ -67,7 +67,7 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
   return (
     <g transform={`scale(${scale})`}>
       <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.paper} />
-      <ExampleTag x={width - 6} y={24} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={24} anchor="end" size={13} />
       <Text
         x={10}
         y={20}

@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   Mark,
   Person,
   SCENERY,
@@ -52,22 +53,26 @@ function Picture({ width, height }: PictureProps<null>) {
   const scale = height / 330;
   const span = width / scale;
   return (
-    <At scale={scale}>
-      <Land width={span} height={330} ground={176} />
-      <At x={0.25 * span} y={122} rotate={-12}>
-        <Booking index={0} guests={[]} scale={span / 420} />
-      </At>
-      <At x={0.66 * span} y={130}>
-        <Person id="c2" size={96} mood="sad" />
-        <Emblem name="luggage" x={62} y={22} size={54} />
-        <Bubble y={-52} shift={30} text={"Full? But that\nseat is empty!"} hue="bad" size={17} />
-      </At>
-      {GUARANTEES.map((guarantee, i) => (
-        <At key={guarantee.name} x={(span * (i + 0.5)) / 4} y={190}>
-          <Tag {...guarantee} half={Math.min(54, span / 8 - 2)} />
+    <>
+      <At scale={scale}>
+        <Land width={span} height={330} ground={176} />
+        <At x={0.25 * span} y={122} rotate={-12}>
+          <Booking index={0} guests={[]} scale={span / 420} />
         </At>
-      ))}
-    </At>
+        <At x={0.66 * span} y={130}>
+          <Person id="c2" size={96} mood="sad" />
+          <Emblem name="luggage" x={62} y={22} size={54} />
+          <Bubble y={-52} shift={30} text={"Full? But that\nseat is empty!"} hue="bad" size={17} />
+        </At>
+        {GUARANTEES.map((guarantee, i) => (
+          <At key={guarantee.name} x={(span * (i + 0.5)) / 4} y={190}>
+            <Tag {...guarantee} half={Math.min(54, span / 8 - 2)} />
+          </At>
+        ))}
+      </At>
+
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
+    </>
   );
 }
 

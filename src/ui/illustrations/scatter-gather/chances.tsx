@@ -1,6 +1,15 @@
 /** The formula for slow searches, as three libraries of growing size. */
 import type { Chances } from "../../../protocols/scatter-gather/metrics.ts";
-import { At, Bubble, Panel, Person, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Bubble,
+  ExampleTag,
+  Panel,
+  Person,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Room, SmallBookcase } from "./parts/props.tsx";
 
 const FAN_OUTS = [
@@ -91,6 +100,7 @@ function Picture({ facts, width, height }: PictureProps<Chances>) {
           </At>
         );
       })}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

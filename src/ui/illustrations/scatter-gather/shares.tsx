@@ -78,7 +78,7 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Room width={width} height={height} />
-      <ExampleTag x={width - 6} y={26} anchor="end" size={13} isStacked />
+      <ExampleTag x={width - 6} y={26} anchor="end" size={13} />
       <At x={3 * size} y={0.13 * height}>
         <Person id="c1" mood={isWon ? "happy" : "neutral"} size={5 * size} />
         <Bubble

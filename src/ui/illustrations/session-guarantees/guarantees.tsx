@@ -3,6 +3,7 @@ import {
   Arrow,
   At,
   Emblem,
+  ExampleTag,
   Mark,
   Panel,
   Text,
@@ -92,6 +93,7 @@ function Picture({ width, height }: PictureProps<object>) {
           />
         </At>
       ))}
+      <ExampleTag x={3} y={16} anchor="start" size={13} />
     </>
   );
 }

@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   Person,
   SCENERY,
   Text,
@@ -87,6 +88,7 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
         </At>
       ))}
       <Text x={width / 2} y={height - 1.2 * size} text="Number of shards" size={size} />
+      <ExampleTag x={width - 6} y={height - 16} anchor="end" size={13} />
     </>
   );
 }

@@ -5,6 +5,7 @@ import {
   color,
   EDGE,
   Emblem,
+  ExampleTag,
   Machine,
   Mark,
   SCENERY,
@@ -96,31 +97,36 @@ const DEFENSES = [
 function Picture({ width, height }: PictureProps<object>) {
   const half = height / 8 - 2;
   const [size, scale] = width > 500 ? [19, 1.25] : [13, 1];
-  return DEFENSES.map(({ name, stops, Scene }, i) => (
-    <At key={name} y={(height * (i + 0.5)) / 4}>
-      <Scenery y={-half} width={width} height={2 * half} rx={12} fill={SCENERY.wall} />
-      <Scenery
-        y={30 * scale}
-        width={width}
-        height={half - 30 * scale}
-        rx={10}
-        fill={SCENERY.grass}
-      />
-      <Text x={size} y={-2 * size} anchor="start" text={name} size={1.2 * size} />
-      <Text
-        x={size}
-        y={4}
-        anchor="start"
-        text={`stops ${stops}`}
-        max={0.34 * width}
-        size={size}
-        weight={500}
-      />
-      <At x={0.68 * width} scale={scale}>
-        <Scene />
-      </At>
-    </At>
-  ));
+  return (
+    <>
+      {DEFENSES.map(({ name, stops, Scene }, i) => (
+        <At key={name} y={(height * (i + 0.5)) / 4}>
+          <Scenery y={-half} width={width} height={2 * half} rx={12} fill={SCENERY.wall} />
+          <Scenery
+            y={30 * scale}
+            width={width}
+            height={half - 30 * scale}
+            rx={10}
+            fill={SCENERY.grass}
+          />
+          <Text x={size} y={-2 * size} anchor="start" text={name} size={1.2 * size} />
+          <Text
+            x={size}
+            y={4}
+            anchor="start"
+            text={`stops ${stops}`}
+            max={0.34 * width}
+            size={size}
+            weight={500}
+          />
+          <At x={0.68 * width} scale={scale}>
+            <Scene />
+          </At>
+        </At>
+      ))}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+    </>
+  );
 }
 
 export default {

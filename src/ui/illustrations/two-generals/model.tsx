@@ -4,6 +4,7 @@ import {
   Bubble,
   Chip,
   Emblem,
+  ExampleTag,
   Person,
   SCENERY,
   Scenery,
@@ -57,6 +58,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text y={4.2 * font} text={text} size={font} />
         </At>
       ))}
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
 }

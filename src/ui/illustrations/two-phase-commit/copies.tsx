@@ -163,8 +163,8 @@ function Picture({ width, height }: PictureProps<null>) {
         text={ending?.says ?? "Fingers\ncrossed!"}
         size={isNarrow ? 13 : 15}
       />
-      {!isNarrow && <ExampleTag x={width - 10} y={road} anchor="end" size={13} />}
-      <At x={isNarrow ? width - 104 : width / 2} y={road}>
+      <ExampleTag x={width - (isNarrow ? 163 : 10)} y={road} anchor="end" size={13} />
+      <At x={isNarrow ? width - 81 : width / 2} y={road}>
         <Button
           label={action}
           width={12 * font}

@@ -1,5 +1,5 @@
 /** A what-if: the coordinator's log is on three machines, so a standby can announce the decision. */
-import { Arrow, color, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { Arrow, color, ExampleTag, Text, type Drawing, type PictureProps } from "../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { Replica, replicaDeskOf } from "./parts/Replica.tsx";
 import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
@@ -75,6 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
           />
         </g>
       ))}
+      <ExampleTag x={4} y={0.49 * height} anchor="start" size={13} />
     </>
   );
 }
