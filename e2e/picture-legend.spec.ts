@@ -2,7 +2,7 @@
 import { expect, test, type Page } from "@playwright/test";
 import { Lab } from "./pages/lab.ts";
 import { SCREENS } from "./pages/legibility.ts";
-import { Reader } from "./pages/reader.ts";
+import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
 
 const legend = (page: Page) => page.getByRole("list", { name: "In the picture" });
@@ -91,4 +91,62 @@ test("the legend lists what is drawn, and points it out by mouse, keyboard, and 
     await expect(legend(page)).toHaveCount(0);
   });
   expect(lab.consoleErrors).toEqual([]);
+});
+
+test("during playback, entries keep their order, and each sample matches its text", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  const [first, ...others] = scenesOf("two-phase-commit")
+    .scenes[3]!.parts.flatMap((part) => (part.type === "beat" ? part.caption : []))
+    .slice(3);
+  const mismatches: string[] = [];
+  await page.exposeFunction("reportMismatch", (text: string) => mismatches.push(text));
+  // A sample is in a closed shadow root, so the test looks at it on its way in.
+  await page.addInitScript(() => {
+    ShadowRoot.prototype.replaceChildren = function (this: ShadowRoot, sample: Element) {
+      const text = this.host.closest("li")!.textContent;
+      if (sample.firstElementChild!.getAttribute("data-legend") !== text)
+        Reflect.get(window, "reportMismatch")(text);
+      DocumentFragment.prototype.replaceChildren.call(this, sample);
+    };
+  });
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await page.goto("./#/two-phase-commit?scene=4.4");
+  await reader.waitForBeat(first!);
+  await expect(entry(page, "In doubt")).toBeVisible();
+  const lists = await page.evaluateHandle(() => {
+    const all: string[][] = [];
+    new MutationObserver(() =>
+      all.push(
+        [...document.querySelectorAll('[aria-label="In the picture"] li')].map(
+          (item) => item.textContent,
+        ),
+      ),
+    ).observe(document.querySelector("aside")!, { childList: true, subtree: true });
+    return all;
+  });
+  for (const caption of others) {
+    await reader.button("Next").click();
+    await reader.waitForBeat(caption);
+  }
+  await expect(entry(page, "In doubt")).toHaveCount(0);
+  expect(mismatches).toEqual([]);
+  const all = await lists.jsonValue();
+  for (const [i, list] of all.entries()) {
+    const kept = (all[i - 1] ?? list).filter((text) => list.includes(text));
+    expect(list.slice(0, kept.length)).toEqual(kept);
+  }
+});
+
+test("a button scrolls to the entries that the pane cuts off", async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 640 });
+  await page.goto("./#/multi-leader?scene=4.5");
+  const last = legend(page).getByRole("listitem").nth(4);
+  const more = page.getByRole("button", { name: "More symbols" });
+  await expect(last).toBeAttached();
+  await expect(more).toBeInViewport();
+  await more.click();
+  await expect(last).toBeInViewport({ ratio: 1 });
+  await expect(more).toBeHidden();
 });

@@ -27,16 +27,23 @@ test("titles, flags, hints, and the timeline each have their own room", async ({
     expect(titleEnd).toBeLessThan((await page.locator("[data-violation]").boundingBox())!.x);
   });
 
-  await test.step("two runs show their common title once", async () => {
+  const sharedTitle = page.locator("#stage > p");
+  await test.step("two runs show their common title once, above both", async () => {
     await reader.goTo("raft-reads", "10.1");
+    await expect(sharedTitle).toHaveText("Where’s the show?");
     await expect(titles).toHaveCount(2);
-    await expect(titles.filter({ visible: true })).toHaveCount(1);
+    await expect(titles.filter({ visible: true })).toHaveCount(0);
+    expect(await gapBetween(sharedTitle, page.locator("[data-run=top]"))).toBeGreaterThanOrEqual(0);
+    const pictures = page.locator("#stage [data-illustration]");
+    await expect
+      .poll(() => pictures.evaluateAll((all) => new Set(all.map((one) => one.clientHeight)).size))
+      .toBe(1);
   });
 
-  await test.step("on a phone, the flag of one of two runs replaces that title", async () => {
+  await test.step("on a phone, that title and the flag of one run both have room", async () => {
     await page.setViewportSize(SCREENS.phone);
     const flag = page.locator("[data-violation]");
-    await expect(titles.filter({ visible: true })).toHaveCount(0);
+    await expect(sharedTitle).toBeVisible();
     await expect(flag).toBeVisible();
     const picture = page.locator("[data-illustration]").first();
     await expect.poll(() => gapBetween(flag, picture)).toBeGreaterThanOrEqual(0);

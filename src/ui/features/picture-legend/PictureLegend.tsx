@@ -3,11 +3,15 @@ import { useInPhase, usePage } from "../../components/lab-context.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { EntryText } from "./EntryText.tsx";
+import { MoreBelow } from "./MoreBelow.tsx";
 import styles from "./PictureLegend.module.css";
 import { Sample } from "./Sample.tsx";
 import { Spotlight } from "./Spotlight.tsx";
 import { useSymbols } from "./use-symbols.ts";
 import { useTappedPart } from "./use-tapped-part.ts";
+
+// The title loads with the legend, so it's ready before a lesson first shows two runs.
+export { SharedTitle } from "./SharedTitle.tsx";
 
 const SymbolTip = lazy(() =>
   import("./SymbolTip.tsx").then((file) => ({ default: file.SymbolTip })),
@@ -31,7 +35,7 @@ export function PictureLegend() {
       </p>
       <ul aria-label="In the picture">
         {symbols.map((symbol) => {
-          const { entry, parts } = symbol;
+          const { entry, sample } = symbol;
           const point = (): void => setPointed({ entry, step });
           return (
             // oxlint-disable-next-line jsx-a11y/no-noninteractive-element-interactions -- An entry works like a tooltip's trigger.
@@ -50,12 +54,13 @@ export function PictureLegend() {
               onFocus={point}
               onBlur={() => setPointed((now) => (now?.entry === entry ? null : now))}
             >
-              <Sample parts={parts} isFrozen={isPlaying} />
+              <Sample sample={sample} />
               <EntryText entry={entry} />
             </li>
           );
         })}
       </ul>
+      <MoreBelow />
       {lit ? (
         <Spotlight parts={lit.parts} />
       ) : (

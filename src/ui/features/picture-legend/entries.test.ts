@@ -1,19 +1,33 @@
 import { expect, test } from "vitest";
-import { chooseEntries } from "./entries.ts";
+import { extendEntries, settleEntries, type Entries } from "./entries.ts";
 
-test("lists each drawn symbol once, with the new ones first", () => {
-  expect(chooseEntries(["crown", "lease", "lease"], ["term", "crown"])).toEqual({
-    listed: ["lease", "crown"],
-    history: ["lease", "term", "crown"],
+const listing = (...listed: string[]): Entries => ({ listed, history: listed });
+const FULL = listing("a", "b", "c", "d", "e");
+
+test("lists each drawn symbol once, with the new ones last", () => {
+  expect(settleEntries(listing("crown", "term"), ["lease", "lease", "crown"])).toEqual({
+    listed: ["crown", "lease"],
+    history: ["crown", "term", "lease"],
   });
 });
 
-test("a symbol that comes back keeps its place", () => {
-  const { history } = chooseEntries(["term"], ["term", "crown"]);
-  expect(chooseEntries(["crown", "term"], history).listed).toEqual(["term", "crown"]);
+test("a symbol that comes back goes after the ones that stayed", () => {
+  const without = settleEntries(listing("crown", "term"), ["term"]);
+  expect(settleEntries(without, ["crown", "term"]).listed).toEqual(["term", "crown"]);
 });
 
 test("a sixth symbol replaces the one that the learner has known the longest", () => {
-  const known = ["e", "d", "c", "b", "a"];
-  expect(chooseEntries([...known, "f"], known).listed).toEqual(["f", "e", "d", "c", "b"]);
+  expect(settleEntries(FULL, ["f", ...FULL.listed]).listed).toEqual(["b", "c", "d", "e", "f"]);
+});
+
+test("during playback, a symbol that has disappeared keeps its place", () => {
+  const { listed } = extendEntries(listing("crown", "term"), ["lease", "term"]);
+  expect(listed).toEqual(["crown", "term", "lease"]);
+});
+
+test("during playback, a sixth symbol waits for a place that is no longer needed", () => {
+  const waiting = extendEntries(FULL, ["f", ...FULL.listed]);
+  expect(waiting.listed).toEqual(FULL.listed);
+  const { listed } = extendEntries(waiting, ["a", "c", "d", "e", "f"]);
+  expect(listed).toEqual(["a", "f", "c", "d", "e"]);
 });

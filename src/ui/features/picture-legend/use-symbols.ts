@@ -1,16 +1,28 @@
 /** Follows the symbols that the pictures on the stage have wrapped in `Explained`. */
 import { useEffect, useRef, useState } from "react";
-import { chooseEntries } from "./entries.ts";
+import { extendEntries, settleEntries, type Entries } from "./entries.ts";
+import { sampleOf } from "./sample-of.ts";
 
 export interface PictureSymbol {
   readonly entry: string;
   /** Everywhere that the symbol is drawn. This is empty if it has disappeared during playback. */
   readonly parts: readonly SVGGElement[];
+  /** A copy of the first part. It's made when the entry is read, because that part may soon show something else. */
+  readonly sample: SVGSVGElement;
+}
+
+/** What is remembered of a symbol from the last time that it was drawn. */
+interface Sighting extends Pick<PictureSymbol, "sample"> {
+  /** The markup of the part that the sample copies. */
+  readonly markup: string;
+  readonly picture: Element;
+  /** The time, in wall ms. */
+  readonly at: number;
 }
 
 /** The least time between two updates, in wall ms. */
 const INTERVAL = 150;
-/** How long a symbol stays listed after it disappears during playback, in wall ms. */
+/** How long a symbol holds its place in a full list after it disappears during playback, in wall ms. */
 const LINGER = 5_000;
 
 /** Returns the symbols that are visible inside an element. */
@@ -21,31 +33,49 @@ export function findParts(stage: Element): SVGGElement[] {
 }
 
 /**
- * Returns the symbols to list. While the run is playing, one that disappears lingers, so that the list doesn't flicker.
+ * Returns the symbols to list. While the run is playing, they keep their places and their samples, even if they disappear.
  *
  * @param step Changes whenever the stage starts to show something else.
  */
 export function useSymbols(step: unknown, isPlaying: boolean): readonly PictureSymbol[] {
   const [symbols, setSymbols] = useState<readonly PictureSymbol[]>([]);
-  const history = useRef<readonly string[]>([]);
+  const entries = useRef<Entries>({ listed: [], history: [] });
   useEffect(() => {
     const stage = document.querySelector("#stage");
     if (!stage) return;
-    const lastSeen = new Map<string, number>();
+    const seen = new Map<string, Sighting>();
     let timer: number | undefined;
     const update = (): void => {
       timer = undefined;
-      const parts = findParts(stage);
-      const drawn = parts.map((part) => part.dataset["legend"]!);
+      const drawn = new Map<string, SVGGElement[]>();
+      for (const part of findParts(stage)) {
+        const entry = part.dataset["legend"]!;
+        drawn.set(entry, [...(drawn.get(entry) ?? []), part]);
+      }
       const now = performance.now();
-      for (const entry of drawn) lastSeen.set(entry, now);
-      const recent = [...lastSeen.keys()].filter((entry) => now - lastSeen.get(entry)! < LINGER);
-      const chosen = chooseEntries(isPlaying ? recent : drawn, history.current);
-      history.current = chosen.history;
+      // A new step or a new picture starts without the symbols that are gone.
+      const isNew =
+        seen.size === 0 || [...seen.values()].some(({ picture }) => !picture.isConnected);
+      if (isNew) seen.clear();
+      for (const [entry, parts] of drawn) {
+        const [part, old] = [parts[0]!, seen.get(entry)];
+        // Measuring a sample forces a layout, so an unchanged symbol keeps the one that it has.
+        const { sample, markup } =
+          old && (isPlaying || old.markup === part.innerHTML)
+            ? old
+            : { sample: sampleOf(part), markup: part.innerHTML };
+        seen.set(entry, { sample, markup, picture: part.closest("[data-illustration]")!, at: now });
+      }
+      const recent = [...seen.keys()].filter((entry) => now - seen.get(entry)!.at < LINGER);
+      entries.current =
+        isPlaying && !isNew
+          ? extendEntries(entries.current, recent)
+          : settleEntries(entries.current, [...drawn.keys()]);
       setSymbols(
-        chosen.listed.map((entry) => ({
+        entries.current.listed.map((entry) => ({
           entry,
-          parts: parts.filter((_, i) => drawn[i] === entry),
+          sample: seen.get(entry)!.sample,
+          parts: drawn.get(entry) ?? [],
         })),
       );
     };

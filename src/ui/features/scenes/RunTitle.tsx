@@ -9,6 +9,9 @@ import { useLessonPlayer } from "./use-lesson-player.ts";
 const RunResults = lazy(() =>
   import("./RunResults.tsx").then((file) => ({ default: file.RunResults })),
 );
+const SharedTitle = lazy(() =>
+  import("../picture-legend/PictureLegend.tsx").then((file) => ({ default: file.SharedTitle })),
+);
 
 /** Shows the title of one of a scene's two runs, with the results measured in that run so far. */
 export function RunTitle({ second, which }: Omit<RunResultsProps, "sources">) {
@@ -21,6 +24,7 @@ export function RunTitle({ second, which }: Omit<RunResultsProps, "sources">) {
       <h2>{beside.titles[which === "top" ? 0 : 1]}</h2>
       <LazyBoundary fallback={<div hidden data-loading-figure />}>
         <RunResults second={second} which={which} sources={beside.results} />
+        {which === "top" && <SharedTitle second={second} />}
       </LazyBoundary>
     </div>
   );

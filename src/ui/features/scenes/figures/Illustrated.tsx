@@ -78,14 +78,6 @@ function Frame({
     const stay = linger ?? staged?.linger;
     return stay ? run.time - stay : staged?.since;
   });
-  const isBottom = use(WhichRun) === "bottom";
-  const repeatsTitle = usePage(
-    ({ shown }) =>
-      isBottom &&
-      Object.values(shown.figures).some(
-        (top) => top?.type === "illustration" && top.title === figure.title,
-      ),
-  );
   // A drawing's strips leave out too much for a final challenge, including its controls.
   const full = drawing.sizes.filter((one) => environment.isChallenge && one[1] >= MIN_FULL_HEIGHT);
   const { size, scale } = fitSize(full.length > 0 ? full : drawing.sizes, room);
@@ -108,7 +100,7 @@ function Frame({
   const context = { ...environment, ...overrides };
   return (
     <figure ref={ref} className={styles.figure}>
-      <figcaption data-repeated={repeatsTitle || undefined}>{figure.title}</figcaption>
+      <figcaption>{figure.title}</figcaption>
       <svg
         ref={svg}
         data-illustration={figure.name}
