@@ -72,7 +72,9 @@ function Hall({ day, guests, isUndecided, width, height }: HallProps) {
           <Emblem name={name} y={-prop / 2} size={prop} />
         </At>
       ))}
-      {hasBand && <Text y={stage + 0.035 * height} text="The band" size={width > 200 ? 16 : 13} />}
+      {hasBand && !isUndecided && (
+        <Text y={stage + 0.035 * height} text="The band" size={width > 200 ? 16 : 13} />
+      )}
       <Chip y={18} text={day} hue="ink" look="solid" size={width > 200 ? 18 : 13} />
       {guests.length === 0 && !isUndecided && <Text y={0.82 * height} text="no one" />}
       {guests.map((guest, i) => (
