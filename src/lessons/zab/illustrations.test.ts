@@ -83,8 +83,9 @@ test("the picture knows when a new leader keeps its history to itself", () => {
   expect(office("5-no-sync", 3.9).sharesHistory).toBe(false);
 });
 
-test("a sale is committed once a majority stores it, before anyone applies it", () => {
-  const atLeader = (seconds: number) => office("2-broadcast", seconds).booths[0]!.sales[0];
-  expect(atLeader(1.02)).toMatchObject({ state: "stored", isCommitted: false });
-  expect(atLeader(1.11)).toMatchObject({ state: "stored", isCommitted: true });
+test("the first scene’s picture has no zxids", () => {
+  expect(factsOf<BoxOffice>("plain-office", "1-gaps-allowed", 1.15).booths[1]).toMatchObject({
+    gaps: [1],
+    sales: [{ seat: 2, zxid: "" }],
+  });
 });

@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures of the box office, of a new leader's three phases, and of a lock. */
 import {
   defineChecks,
+  errorCount,
   fixedPicture,
   ruleOn,
   type Illustration,
@@ -31,8 +32,6 @@ export interface Sale {
   readonly buyer: NodeId | null;
   /** A sale that is `lost` or `refused` isn't in the history. */
   readonly state: "stored" | "applied" | "lost" | "refused";
-  /** Whether the sale is final, which it can be before this server applies it. */
-  readonly isCommitted?: boolean;
 }
 
 export interface Booth {
@@ -76,6 +75,8 @@ export interface BoxOffice {
   readonly hasMajorities?: boolean;
   /** Whether every booth says which epoch its history came from. */
   readonly hasSources?: boolean;
+  /** Whether the picture leaves out epochs and zxids. */
+  readonly isPlain?: boolean;
 }
 
 interface Miss {
@@ -101,19 +102,6 @@ const withMiss = (records: Records, miss: Miss): Records => ({
 
 const diskOf = (node: NodeState) => ({ ...EMPTY, ...servers.contextOrDisk(node) });
 
-/** Returns whether a majority stores a sale, and no history without it could win a later discovery. */
-function isCommitted(zxid: Zxid, nodes: readonly NodeState[]): boolean {
-  const disks = nodes.map(diskOf);
-  const holders = disks.filter(({ history }) =>
-    history.transactions.some((one) => compare(one.zxid, zxid) === 0),
-  );
-  const oldest = Math.min(...holders.map(({ currentEpoch }) => currentEpoch));
-  return (
-    2 * holders.length > disks.length &&
-    disks.every((disk) => holders.includes(disk) || disk.currentEpoch <= oldest)
-  );
-}
-
 function boothsIn(world: World, { misses, discards }: Records, first = 1): Booth[] {
   const nodes = servers.all(world).slice(0, BOOTHS);
   const known = nodes.flatMap((node) => diskOf(node).history.transactions);
@@ -136,8 +124,6 @@ function boothsIn(world: World, { misses, discards }: Records, first = 1): Booth
           zxid: formatZxid(sale.zxid),
           buyer: sale.request?.client ?? null,
           state: !stored ? miss!.state : compare(sale.zxid, state.zxid) <= 0 ? "applied" : "stored",
-          // A protocol that allows gaps comes before the lesson defines a commit.
-          isCommitted: ruleOn(world.settings, NO_GAPS) && isCommitted(sale.zxid, nodes),
         });
     }
     const tip = tipOf(history);
@@ -219,6 +205,21 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
   figure: (records, world) => boxOfficeOf(records, world, 1, "The box office"),
 });
 
+/** Shows the box office before the lesson has introduced epochs and zxids. */
+export const plainOffice: typeof boxOffice = {
+  ...boxOffice,
+  id: "plain-office",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = boxOfficeOf(records, world, 1, "The box office, without Zab");
+    const booths = picture.facts.booths.map((booth) => ({
+      ...booth,
+      sales: booth.sales.map((sale) => ({ ...sale, zxid: "" })),
+      discarded: [],
+    }));
+    return { ...picture, facts: { ...picture.facts, booths, isPlain: true } };
+  },
+};
+
 /** Shows the lab's box office, which keeps the latest seats in view. */
 export const latestSales: typeof boxOffice = {
   ...boxOffice,
@@ -235,6 +236,11 @@ export const latestSales: typeof boxOffice = {
 export const showtime: typeof boxOffice = {
   ...boxOffice,
   id: "showtime",
+  read(records, world) {
+    const { seats } = boxOfficeOf(records, world, 1, "").facts;
+    const skipped = seats.filter(({ isSkipped }) => isSkipped).length;
+    return [errorCount("skipped-seats", "skipped seats", skipped)];
+  },
   figure: (records, world): Illustration<BoxOffice> => ({
     ...boxOfficeOf(records, world, 1, "Who sits where on the night of the show?"),
     name: "zab/showtime",

@@ -4,7 +4,6 @@ import {
   along,
   Arrow,
   At,
-  Bubble,
   Chip,
   Clickable,
   hueOf,
@@ -85,7 +84,7 @@ function Capsule({ message, sales, wire, isBrief }: CapsuleProps) {
   const { measure, isForChild, isCut } = useEnvironment();
   const sale = saleIn(message, sales);
   const name = message.label.split(" ").at(-1)!;
-  const text = isBrief || isForChild ? name : sale ? `${sale.zxid} ${name}` : message.label;
+  const text = isBrief || isForChild ? name : sale ? `${sale.zxid} ${name}`.trim() : message.label;
   const width = measure(text, 13) + 18;
   const length = wire.to[0] - wire.from[0];
   const margin = (isBrief ? 2 : 22) / length;
@@ -117,7 +116,7 @@ function Capsule({ message, sales, wire, isBrief }: CapsuleProps) {
 /** Parks a delivered message at its receiver's end of the wire, so that it doesn't seem to be in flight. */
 function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
   const sale = saleIn(message, sales);
-  const text = sale ? `${sale.zxid} ${sale.buyer}` : message.label;
+  const text = sale ? `${sale.zxid} ${sale.buyer}`.trim() : message.label;
   const isRightward = message.to === wire.b;
   const [x, y] = isRightward ? wire.to : wire.from;
   const inset = isBrief ? 9 : 12;
@@ -180,6 +179,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const labelOf = ({ label, to }: Traveler) => {
     if (nodeOf(to)?.view.caption === "One seat, please")
       return label.replace(/^(\d+) seats? sold/, "ticket $1");
+    if (facts.isPlain) return label.replace(/:? (up to )?\d+:\d+$| epoch \d+/, "");
     return facts.sharesHistory
       ? label
       : label.replace("copy my history", "I’m the leader").replace("copied", "okay");
@@ -209,18 +209,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const isCompared =
     booths.some(({ state }) => state === "discovery") &&
-    (deciding !== null ||
-      ((isLab || phases !== undefined) &&
-        shown.some(({ label }) => label.startsWith("my history"))));
+    (deciding !== null || (isLab && shown.some(({ label }) => label.startsWith("my history"))));
   const salesOf = (id: string) => booths.find((one) => one.id === id)!.sales;
   const epochOf = (id: string) => booths.find((one) => one.id === id)?.promised ?? Infinity;
-  /** Returns whether a proposal has just reached this server from a leader that it has promised to ignore. */
-  const isIgnoring = (id: string) =>
-    !isLab &&
-    shown.some(
-      ({ from, to, fate, value }) =>
-        to === id && fate === "arrived" && value !== undefined && epochOf(from) < epochOf(id),
-    );
   const isShuttered = (id: string) => isHiddenFrom(isSecret ? you : deciding, id, facts, shown);
   const wires = (hasHall && !hasMajorities ? WIRES : []).map(([i, j]) => {
     const isOuter = j - i > 1;
@@ -295,23 +286,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={booth[0]}
               height={booth[1]}
               isShuttered={isShuttered(one.id)}
-              isCompared={
-                facts.hasSources ||
-                (isCompared && isUp(one.id) && !hasMajorities && !isShuttered(one.id))
-              }
+              isCompared={facts.hasSources || (isCompared && isUp(one.id) && !isShuttered(one.id))}
+              hidesEpoch={facts.isPlain === true}
             />
           </Clickable>
           {hasHall && !isLab && you === null && !booths.some(({ id }) => isInCharge(id)) && (
             <Silence id={one.id} time={time} width={booth[0]} />
-          )}
-          {isIgnoring(one.id) && (
-            <Bubble
-              x={isWide ? 22 : 7}
-              y={booth[1] - 28}
-              text={`Ignored!\nI promised\nepoch ${one.promised}.`}
-              size={isWide ? 17 : 13}
-              hue="purple"
-            />
           )}
         </At>
       ))}

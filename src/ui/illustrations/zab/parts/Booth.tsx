@@ -40,11 +40,7 @@ const LOOKS: Readonly<Record<string, number>> = { n1: 4, n2: 5 };
 
 const LEGEND = {
   stored: {
-    as: "Stored sale: not applied yet (the ID is its epoch and its number)",
-    forChild: "Dotted block: not glued down yet",
-  },
-  committed: {
-    as: "Committed sale: a majority stores it, but this server hasn’t applied it",
+    as: "Stored sale: this server doesn’t count it as sold yet",
     forChild: "Dotted block: not glued down yet",
   },
   applied: {
@@ -54,9 +50,6 @@ const LEGEND = {
   lost: { as: "Empty shelf: this server never heard about the sale" },
   refused: { as: false },
 } as const;
-
-const lookOf = ({ state, isCommitted }: Sale) =>
-  state === "stored" && isCommitted ? "committed" : state;
 
 interface Size {
   readonly width: number;
@@ -73,7 +66,6 @@ function Block({ sale, width, height }: BlockProps) {
   const { state, zxid, buyer } = sale;
   const hue = hueOf(buyer === "c1" ? "3" : "4");
   const isRefused = state === "refused";
-  const isSealed = lookOf(sale) === "committed" && !isForChild;
   const hasHead = width > 110 && buyer !== null && !isRefused;
   const paint = isRefused
     ? { fill: tint("warning", 0.25), stroke: color("warning") }
@@ -85,7 +77,8 @@ function Block({ sale, width, height }: BlockProps) {
       <Text text={width > 110 ? "(never arrived)" : "(lost)"} size={13} weight={500} hue="bad" />
     );
   // After a long run, a narrow block has no room for the zxid.
-  const name = isForChild || measure(`${zxid} ${word}`, 13) > width - 2 ? word : `${zxid} ${word}`;
+  const full = `${zxid} ${word}`.trim();
+  const name = isForChild || measure(full, 13) > width - 2 ? word : full;
   return (
     <At y={isRefused ? -0.2 * height : 0} rotate={isRefused && width > 110 && height > 28 ? -5 : 0}>
       <rect
@@ -95,13 +88,12 @@ function Block({ sale, width, height }: BlockProps) {
         height={height}
         rx={5}
         strokeWidth={isRefused ? 1.2 : 2}
-        strokeDasharray={state === "applied" || isRefused || isSealed ? undefined : "6 4"}
+        strokeDasharray={state === "applied" || isRefused ? undefined : "6 4"}
         style={paint}
       />
-      {isSealed && (
-        <Mark kind="check" x={width / 2 - 2} y={4 - height / 2} size={width > 110 ? 17 : 12} />
+      {hasHead && (
+        <Head id={buyer} mood="neutral" x={19 - width / 2} size={Math.min(26, 0.68 * height)} />
       )}
-      {hasHead && <Head id={buyer} mood="neutral" x={19 - width / 2} size={0.68 * height} />}
       {isRefused ? (
         <Text text={name} size={width > 110 ? 16 : 13} />
       ) : (
@@ -154,10 +146,13 @@ interface BoothProps extends Size {
   readonly isShuttered: boolean;
   /** Whether discovery is comparing histories, which it does by the epoch that each came from. */
   readonly isCompared: boolean;
+  /** Whether the roof leaves out the epoch that the server has promised. */
+  readonly hidesEpoch?: boolean;
 }
 
 /** Draws a booth with the origin at the top center. */
-export function Booth({ booth, first, seats, width, height, isShuttered, isCompared }: BoothProps) {
+export function Booth(props: BoothProps) {
+  const { booth, first, seats, width, height, isShuttered, isCompared, hidesEpoch } = props;
   const { isForChild, you, nameOf, nodeOf, isLab, isPlanning } = useEnvironment();
   const { id, state, sales, gaps, last, skipped } = booth;
   const [isDown, leads] = [state === "down", state === "broadcast"];
@@ -173,7 +168,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
     width: width - gutter - (width > 150 && !namesSeats ? 14 : 6),
     height: pitch - 3,
   };
-  const source = `${width > 150 ? "history " : ""}from epoch ${booth.synchronized}`;
+  const source = `history${width > 150 ? " from" : ":"} epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
   const isBehind = state === "joining" && sales.some((sale) => sale.state === "refused");
@@ -282,7 +277,7 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
               .filter(({ seat }) => seat < first + seats && !isLeftBehind)
               .map((sale) => (
                 <At key={sale.seat} x={blockX} y={levelOf(sale.seat)}>
-                  <Explained {...LEGEND[lookOf(sale)]}>
+                  <Explained {...LEGEND[sale.state]}>
                     <Block sale={sale} {...block} />
                   </Explained>
                 </At>
@@ -329,13 +324,12 @@ export function Booth({ booth, first, seats, width, height, isShuttered, isCompa
         fill={SURFACE}
         size={17}
       />
-      {/* A second epoch beside the yellow sign’s would be confusing. */}
-      {!isForChild && !isShuttered && !showsSource && (
+      {!isForChild && !isShuttered && !hidesEpoch && (
         <Text
           x={-left - 4}
           y={12}
           anchor="end"
-          text={`epoch ${booth.promised}`}
+          text={`${showsSource ? "promised" : "epoch"} ${booth.promised}`}
           fill={SURFACE}
           size={width > 150 ? 15 : 13}
         />

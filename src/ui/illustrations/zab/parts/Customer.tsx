@@ -18,7 +18,11 @@ function useRemark({ id, seats, forgottenBy }: CustomerProps) {
   const own = seats.filter(({ owners }) => owners.includes(id));
   if (own.some(({ owners, isSkipped }) => owners.length > 1 || isSkipped))
     return { text: "That’s my seat!", hue: "bad", mood: "sad" } as const;
-  if (isLab || own.length === 0) return null;
+  if (isLab) return null;
+  if (own.length === 0)
+    return nodeOf(id)?.outcomes?.latest?.text === "No answer"
+      ? ({ text: "No ticket yet", hue: undefined, mood: "neutral" } as const)
+      : null;
   if (forgottenBy) return { text: `${forgottenBy} skipped me!`, hue: "bad", mood: "sad" } as const;
   if (nodeOf(id)?.view.caption === "One seat, please")
     return { text: "One more, please", hue: undefined, mood: "neutral" } as const;

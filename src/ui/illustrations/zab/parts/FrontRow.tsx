@@ -114,7 +114,8 @@ export function FrontRow({ seats, first, width, height, isSecret, gaps }: FrontR
           <Emblem key={name} name={name} x={(i - 0.5) * (width - 48)} y={56 * scale} size={40} />
         ))}
       {seats.map((seat, i) => {
-        const problem = seat.isSkipped ? "skipped" : seat.owners.length > 1 ? "sold twice" : null;
+        const missing = seat.owners.length > 0 ? "erased" : "skipped";
+        const problem = seat.isSkipped ? missing : seat.owners.length > 1 ? "sold twice" : null;
         return (
           <At key={i} x={(i - (seats.length - 1) / 2) * pitch}>
             <At y={84 * scale} scale={scale}>

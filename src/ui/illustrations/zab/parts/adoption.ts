@@ -10,9 +10,10 @@ interface History {
 }
 
 export interface Takeover {
+  /** The histories of the two servers that survived the leader's crash. */
   readonly histories: readonly History[];
-  /** The old leader, whose history the new leader can't see. All of its sales are committed. */
-  readonly crashed: string;
+  /** Who has a ticket for each seat. */
+  readonly holders: readonly string[];
 }
 
 const alice = (zxid: string) => ({ zxid, buyer: "c1" });
@@ -20,32 +21,36 @@ const bob = (zxid: string) => ({ zxid, buyer: "c2" });
 
 export const TAKEOVERS: readonly Takeover[] = [
   {
-    crashed: "n1",
+    holders: ["c1", "c2"],
     histories: [
-      { id: "n1", epoch: 1, sales: [alice("1:1"), bob("1:2")] },
       { id: "n2", epoch: 1, sales: [alice("1:1")] },
       { id: "n3", epoch: 1, sales: [alice("1:1"), bob("1:2")] },
     ],
   },
   {
-    crashed: "n3",
+    holders: ["c2"],
     histories: [
       { id: "n1", epoch: 1, sales: [alice("1:1"), alice("1:2")] },
       { id: "n2", epoch: 2, sales: [bob("2:1")] },
-      { id: "n3", epoch: 2, sales: [bob("2:1")] },
+    ],
+  },
+  {
+    holders: ["c2", "c1"],
+    histories: [
+      { id: "n1", epoch: 3, sales: [bob("1:1"), alice("3:1")] },
+      { id: "n3", epoch: 2, sales: [bob("1:1"), bob("2:1")] },
     ],
   },
 ];
 
-export const SEATS = 3;
+export const SEATS = 2;
 
-/** Returns who has a ticket for each seat once the new leader has adopted a history and sold Alice the next seat. */
-export function seatsAfter({ histories, crashed }: Takeover, adopted: string): Seat[] {
-  const buyersAt = (server: string) =>
-    histories.find(({ id }) => id === server)!.sales.map(({ buyer }) => buyer);
-  const [before, after] = [buyersAt(crashed), [...buyersAt(adopted), "c1"]];
-  return Array.from({ length: SEATS }, (_, i) => ({
-    owners: [...new Set([before[i], after[i]].flatMap((id) => id ?? []))],
-    isSkipped: false,
-  }));
+/** Returns who claims each seat once a history is adopted. Alice buys any taken seat that the history shows as free. */
+export function seatsAfter({ histories, holders }: Takeover, adopted: string | null): Seat[] {
+  const sales = histories.find(({ id }) => id === adopted)?.sales;
+  return Array.from({ length: SEATS }, (_, i) => {
+    const holder = holders[i];
+    const owners = holder ? [holder, sales ? (sales[i]?.buyer ?? "c1") : holder] : [];
+    return { owners: [...new Set(owners)], isSkipped: false };
+  });
 }
