@@ -47,6 +47,14 @@ test("fewer trips get past the last step than the first", () => {
   expect(stops.at(-1)!.booked).toBeLessThan(stops[0]!.booked);
 });
 
+test.each([0, 15.7, 40])("at a failure rate of %d, the funnel’s 50 trips add up", (rate) => {
+  const run = play(scenario, `seed 2; set steps 5; set failures ${rate}`, 56);
+  const { stops } = (figureOf(run, "funnel") as Illustration<Funnel>).facts;
+  const refusedAfter = (i: number) => stops.slice(i + 1).reduce((sum, one) => sum + one.refused, 0);
+  expect(stops[0]!.booked + stops[0]!.refused).toBe(50);
+  expect(stops.map(({ refunded }) => refunded)).toEqual(stops.map((_, i) => refusedAfter(i)));
+});
+
 test("the first step is sometimes refunded, but the last step never is", () => {
   const { stops } = factsAt("4-toy", 60, "funnel") as Funnel;
   expect(stops[0]!.refunded).toBeGreaterThan(0);

@@ -11,42 +11,66 @@ export interface Funnel {
   readonly ruinedFraction: number;
 }
 
-type Counts = Readonly<Record<"booked" | "refused" | "refunded", Readonly<Record<NodeId, number>>>>;
+interface Answer {
+  readonly trip: string;
+  readonly service: NodeId;
+  readonly kind: "booked" | "refused" | "refunded";
+}
 
-/** The picture has room for this many steps. */
-const MAX_STOPS = 5;
+interface Trips {
+  readonly answers: readonly Answer[];
+  /** The trips that have ended, including their refunds. Only these are counted, so that the numbers add up. */
+  readonly ended: readonly string[];
+}
 
-const count =
-  (answer: keyof Counts) =>
-  (counts: Counts, _: unknown, { node }: { readonly node: NodeId }): Counts => ({
-    ...counts,
-    [answer]: { ...counts[answer], [node]: (counts[answer][node] ?? 0) + 1 },
-  });
+/** The picture has room for this many steps, and it shows this many trips. */
+const [MAX_STOPS, SAMPLE] = [5, 50];
 
-export const funnel = defineChecks<typeof logEvents>().defineMetric<Counts>({
+const record =
+  (kind: Answer["kind"]) =>
+  (trips: Trips, { trip }: { readonly trip: string }, { node }: { readonly node: NodeId }): Trips =>
+    trips.ended.length < SAMPLE
+      ? { ...trips, answers: [...trips.answers, { trip, service: node, kind }] }
+      : trips;
+
+const end = (trips: Trips, { trip }: { readonly trip: string }): Trips =>
+  trips.ended.length < SAMPLE ? { ...trips, ended: [...trips.ended, trip] } : trips;
+
+export const funnel = defineChecks<typeof logEvents>().defineMetric<Trips>({
   id: "funnel",
-  start: () => ({ booked: {}, refused: {}, refunded: {} }),
-  on: { log: { booked: count("booked"), refused: count("refused"), cancelled: count("refunded") } },
+  start: () => ({ answers: [], ended: [] }),
+  on: {
+    log: {
+      booked: record("booked"),
+      refused: record("refused"),
+      cancelled: record("refunded"),
+      completed: end,
+      failed: end,
+    },
+  },
   read: () => [],
-  figure({ booked, refused, refunded }, world): Illustration<Funnel> {
-    const ids = nodeSelectors(SERVICE).names(world).slice(0, MAX_STOPS);
-    // Counting backward from the last step leaves out the trips that are still being booked.
-    const passed = (i: number): number =>
-      ids.slice(i + 1).reduce((sum, id) => sum + (refused[id] ?? 0), booked[ids.at(-1)!] ?? 0);
-    const ruined = ids.reduce((sum, id) => sum + (refused[id] ?? 0), 0);
+  figure({ answers, ended }, world): Illustration<Funnel> {
+    const counted = answers.filter(({ trip }) => ended.includes(trip));
+    const count = (id: NodeId, kind: Answer["kind"]): number =>
+      counted.filter((one) => one.service === id && one.kind === kind).length;
+    const stops = nodeSelectors(SERVICE)
+      .names(world)
+      .slice(0, MAX_STOPS)
+      .map((id) => ({
+        id,
+        booked: count(id, "booked"),
+        refused: count(id, "refused"),
+        refunded: count(id, "refunded"),
+      }));
+    const ruined = stops.reduce((sum, { refused }) => sum + refused, 0);
     return {
       type: "illustration",
       name: "saga/funnel",
       title: "Where does each trip end?",
       facts: {
         failureRate: numberOf(world.settings.parameters["failures"]),
-        ruinedFraction: ruined && ruined / (ruined + passed(ids.length - 1)),
-        stops: ids.map((id, i) => ({
-          id,
-          booked: passed(i),
-          refused: refused[id] ?? 0,
-          refunded: refunded[id] ?? 0,
-        })),
+        ruinedFraction: ruined && ruined / ended.length,
+        stops,
       },
     };
   },

@@ -4,18 +4,17 @@ import { At, Chip, Emblem, Handle, Text, type Drawing, type PictureProps } from 
 import { Booking } from "./parts/Bookings.tsx";
 import { Land } from "./parts/Scenery.tsx";
 
-/** The toy's highest failure rate, as a percentage, and the most faces in a crowd. */
-const [MAX_RATE, MAX_FACES] = [40, 70];
+/** The toy's highest failure rate, as a percentage, and how many trips it counts. */
+const [MAX_RATE, TRIPS] = [40, 50];
 
 function totalsOf({ stops, ruinedFraction }: Funnel) {
   const booked = stops.at(-1)?.booked ?? 0;
-  const refunds = stops.reduce((sum, { refunded }) => sum + refunded, 0);
   const ruined = stops.reduce((sum, { refused }) => sum + refused, 0);
   const ended = booked + ruined;
   return {
     booked,
-    summary: `${ruined} of ${ended} trips ruined, ${refunds} ${refunds === 1 ? "refund" : "refunds"}`,
-    isHalf: ended > 50 && ruinedFraction >= 0.44 && ruinedFraction <= 0.56,
+    summary: `${ruined} of ${ended} trips ruined`,
+    isHalf: ended === TRIPS && ruinedFraction >= 0.44 && ruinedFraction <= 0.56,
   };
 }
 
@@ -30,20 +29,19 @@ interface CrowdProps {
 
 /** Draws a pile of faces and its count, upward from the origin. */
 function Crowd({ count, columns, size, emblem, unit }: CrowdProps) {
-  const shown = Math.min(count, MAX_FACES);
   return (
     <>
-      {Array.from({ length: shown }, (_, i) => (
+      {Array.from({ length: count }, (_, i) => (
         <Emblem
           key={i}
           name={emblem}
-          x={size * ((i % columns) - (Math.min(shown, columns) - 1) / 2)}
+          x={size * ((i % columns) - (Math.min(count, columns) - 1) / 2)}
           y={-size * (Math.floor(i / columns) + 0.5)}
           size={size}
         />
       ))}
       <Text
-        y={-size * Math.ceil(shown / columns) - 12}
+        y={-size * Math.ceil(count / columns) - 12}
         text={unit ? `${count} ${unit}` : String(count)}
         size={unit ? 15 : 18}
         weight={800}

@@ -113,6 +113,9 @@ function Picture({ width, height }: PictureProps<null>) {
           >
             <Text text={label} size={size} />
           </Button>
+          {label === answer && (
+            <Mark kind={isSolved ? "check" : "cross"} y={-1.4 * size} size={1.2 * size} />
+          )}
         </At>
       ))}
       <Cheer when={isSolved} />
