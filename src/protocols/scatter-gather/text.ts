@@ -42,7 +42,7 @@ export const logEvents = {
         : `Time’s up! The librarian gives Alice the best books from ${searched} of the shelves.`,
     expert:
       searched === shards
-        ? `The root has counted enough responses, so it replies with the scores ${listOf(scores.split(" "))}.`
+        ? `The root is done waiting, so it replies with the scores ${listOf(scores.split(" "))}.`
         : `At the deadline, the root replies with a partial result: ${searched} of ${plural(shards, "{n} shard", "{n} shards")}.`,
     source,
   }),

@@ -148,10 +148,10 @@ function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
     const trip = isFar ? seconds(leaf.roundTrip) : `${leaf.roundTrip / 1e3} ms`;
     const pace = isFar ? "slow" : "quick";
     const [tripX, tripY] = along(...ends, 0.72);
-    // Books go on top of an envelope that they pass, and only the leading response shows its books.
-    flying.sort(
-      (a, b) => Number(a.to === "root") - Number(b.to === "root") || a.progress - b.progress,
-    );
+    // Books go on top of an envelope that they pass. Only the leading response that the root still needs shows its books.
+    const rankOf = ({ to, value }: Traveler) =>
+      to !== "root" ? 0 : waits[Number(value) - 1]?.answered === null ? 2 : 1;
+    flying.sort((a, b) => rankOf(a) - rankOf(b) || a.progress - b.progress);
     const response = flying.findLast(({ to }) => to === "root");
     return (
       <g key={leaf.id}>
@@ -333,7 +333,7 @@ function ManyLeaves({
                 />
                 <SmallBookcase size={0.9 * cell} hue="bad" />
               </Explained>
-              <Emblem name="zzz" x={-0.6 * cell} y={-0.8 * cell} size={1.1 * cell} />
+              <Emblem name="zzz" y={-0.35 * cell} size={0.85 * cell} />
             </At>
           ),
       )}

@@ -92,7 +92,7 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
             as={
               time > stall
                 ? "Slow search: it had to wait for a straggler"
-                : "Fast search: no straggler held it up"
+                : "Fast search: it took under a second"
             }
           >
             <Face size={0.88 * Math.min(cell, row)} isSlow={time > stall} />

@@ -95,7 +95,9 @@ function Picture({ facts, width, height }: PictureProps<Tail>) {
                   y={0}
                   side="left"
                   text={
-                    p > 90 ? "I’m in the tail.\n99% are faster." : "I’m typical.\nHalf are faster."
+                    p > 90
+                      ? "I’m in the tail.\nJust 1% are slower."
+                      : "I’m typical.\nHalf are faster."
                   }
                   size={size}
                 />

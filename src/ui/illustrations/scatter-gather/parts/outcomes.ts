@@ -10,7 +10,7 @@ export function outcomeOf(
 ) {
   if (isCountedTwice) return ["twice", "bad"] as const;
   if (answered !== null && answered !== original) return ["won", "good"] as const;
-  if (isLost) return ["failed", "bad"] as const;
+  if (isLost) return ["stuck", "bad"] as const;
   if (answered !== null) return ["wasted", "warning"] as const;
   // The final challenge drops no messages, so a hedge that is still out at the reply missed the deadline.
   return isChallenge && ended !== null
