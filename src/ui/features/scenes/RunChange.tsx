@@ -76,7 +76,8 @@ function follows({ run, scene, part }: Place, before: Place): boolean {
   if (run.segment.beside || before.run.segment.beside) return false;
   if (here?.type === "beat" && (here.sliders || here.isPuzzle)) return false;
   const next = before.run.scene.parts.findIndex(({ skipped }, i) => i > before.part && !skipped);
-  return next < 0 ? scene > before.scene : scene === before.scene && part === next;
+  if (next >= 0) return scene === before.scene && part === next;
+  return scene > before.scene && part === run.scene.parts.findIndex(({ skipped }) => !skipped);
 }
 
 const endOf = ({ stops, segment }: OpenRun): number => stops.flat().at(-1) ?? segment.opens;
