@@ -136,7 +136,7 @@ function Picture({ width, height }: PictureProps<null>) {
           {...row}
         />
       </At>
-      <Thumb dial={dial} at={(factor) => [xOf(lastOf(factor) + 1) + 12, 4 + 1.73 * row.height]} />
+      <Thumb dial={dial} at={(factor) => [xOf(lastOf(factor) + 1.7) + 15, 4 + 1.73 * row.height]} />
     </>
   );
 }

@@ -52,7 +52,7 @@ function Customer({
   readonly text: number;
 }) {
   const order = ORDERS[turn];
-  const says = order?.says ?? "Four orders, four seats. Exactly once!";
+  const says = order?.says ?? "Four numbers, four seats. Exactly once!";
   return (
     <g aria-live="polite">
       <Person id={order?.id ?? "c1"} size={size} mood={mistake ? "sad" : "happy"} />

@@ -88,6 +88,11 @@ export function Crowd({ width, isWide }: Props) {
   const xOf = (load: number) => ((width - size) * load) / dial.stops.at(-1)!;
   return (
     <>
+      <path
+        d={`M0 ${-size / 2} H${width - size / 2}`}
+        strokeWidth={12}
+        style={{ stroke: tint("blue", 0.35) }}
+      />
       {Array.from({ length: Math.floor(dial.value / PERSON) }, (_, i) => (
         <Person
           key={i}

@@ -34,6 +34,9 @@ export function Timeline({ customer, outage, messages, time, width, height }: Pr
   const isAnswered = retried === undefined && open === 0 && last === "answered";
   const stopped = xOf(Math.max(began, outage?.from ?? now));
   const gap = xOf(Math.min(now, outage?.to ?? now)) - stopped;
+  // A ticket that leaves just after an outage stays clear of the outage's bar.
+  const ticketX = (x: number) =>
+    gap > 0 && x > stopped ? Math.max(x, stopped + gap + size + 2) : x;
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
@@ -90,7 +93,7 @@ export function Timeline({ customer, outage, messages, time, width, height }: Pr
             />
             {isTicket ? (
               <Explained as="Response: the server did the work and sent a ticket back">
-                <Ticket x={xOf(left)} y={server + size} size={2 * size} />
+                <Ticket x={ticketX(xOf(left))} y={server + size} size={2 * size} />
               </Explained>
             ) : (
               <Note x={xOf(left)} y={client - size} size={1.7 * size} isRetry={kind === "retry"} />

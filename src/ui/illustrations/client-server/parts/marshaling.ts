@@ -2,8 +2,8 @@
 type Memory = Readonly<Record<number, string>>;
 
 /** What each computer keeps at each address. */
-export const PHONE: Memory = { 6: "Dune", 7: "Jaws" };
-export const SERVER: Memory = { 6: "Cars", 7: "Bambi" };
+export const PHONE: Memory = { 6: "WALL-E", 7: "Jaws" };
+export const SERVER: Memory = { 6: "Frozen", 7: "Cars" };
 
 /** The address that the app passes to its stub. */
 export const POINTER = 7;
