@@ -9,6 +9,12 @@ import { scenario } from "./scenario.ts";
 const factsAt = (run: string, seconds: number, id = "kitchen") =>
   (figureOf(play(scenario, `${run}.txt`, seconds), id) as Illustration<Kitchen>).facts;
 
+test("the highlighted arcs stay on the ring after their server leaves", () => {
+  const facts = factsAt("7-twenty-places", 3, "one-server");
+  expect(facts.points.filter(({ at }) => facts.spotlight?.includes(at))).toHaveLength(20);
+  expect(facts.occupied.filter((at) => facts.spotlight?.includes(at))).toEqual([]);
+});
+
 test("a fourth server changes the pizza’s remainder to 0", () => {
   expect(factsAt("2-one-node-more", 2).division).toMatchObject({ by: 4, remainder: 0 });
 });

@@ -66,7 +66,13 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly replicas: readonly NodeId[];
   /** The only keys to draw, while the lesson builds the ring step by step. */
   readonly only: readonly string[] | null;
+  /** The positions of one server, if the picture is about the arcs that end there. */
+  readonly spotlight: readonly number[] | null;
 }
+
+/** Returns the positions of a server's first `length` virtual nodes. */
+const seatsOf = (id: NodeId, length: number) =>
+  Array.from({ length }, (_, n) => ringPosition(fingerprint(`${id}#${n}`)));
 
 function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[] {
   const { now, before } = changeIn(world);
@@ -85,7 +91,7 @@ function serversIn(world: World, ring: Ring, spares: readonly NodeId[]): Server[
       isMember,
       hasLeft,
       label: ring.nodes[i]!.label ?? null,
-      seats: Array.from({ length }, (_, n) => ringPosition(fingerprint(`${id}#${n}`))),
+      seats: seatsOf(id, length),
       count: stored.length,
       shelf: isMenu(keysIn(world))
         ? stored.map((key) => ({
@@ -123,6 +129,8 @@ interface Options {
   /** Moves before this time, in µs, only set the scene and aren't counted. */
   readonly since?: number;
   readonly only?: Kitchen["only"];
+  /** The server whose arcs stand out, even after it has left. */
+  readonly focus?: NodeId;
 }
 
 const kitchenOf = (
@@ -136,6 +144,7 @@ const kitchenOf = (
     hasBob = false,
     since = 0,
     only = null,
+    focus,
   }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
@@ -196,6 +205,7 @@ const kitchenOf = (
           cooks,
           hasBob,
           only,
+          spotlight: focus ? seatsOf(focus, view.virtual) : null,
           servers: serversIn(world, ring, spares),
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
@@ -273,6 +283,7 @@ export const withSpares = [
 export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });
 
 export const closeUps = [
+  kitchenOf("one-server", "Who has which recipe?", { focus: "s3" }),
   kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
   fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),
   fixedPicture("seating", {
@@ -286,9 +297,5 @@ export const closeUps = [
   fixedPicture("copies", {
     name: "consistent-hashing/copies",
     title: "Where should the three copies go?",
-  }),
-  fixedPicture("fingers", {
-    name: "consistent-hashing/fingers",
-    title: "32 servers, and each knows only five",
   }),
 ];

@@ -4,41 +4,30 @@ import {
   At,
   Bubble,
   Chip,
-  color,
   ExampleTag,
   FAINT,
   SURFACE,
   Text,
-  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Food } from "./parts/Food.tsx";
 import { Portrait } from "./parts/Portrait.tsx";
-import { Wall } from "./parts/Props.tsx";
+import { Moved, Wall } from "./parts/Props.tsx";
 
 const CLUSTERS = [1, 3, 4, 9, 19, 49, 99];
 const KEYS = Array.from({ length: 100 }, (_, i) => i);
-const RECIPES = ["pizza", "mango", "grapes"];
 
-/** Draws a recipe that moves on a full plate, and one that stays as a quiet dot. */
-function Plate({
-  index,
-  size,
-  moves,
-}: Record<"index" | "size", number> & { readonly moves: boolean }) {
+/** Draws a key that moves with the ring's badge for that, and one that stays as a quiet dot. */
+function Key({ size, moves }: { readonly size: number; readonly moves: boolean }) {
   if (!moves) return <circle r={0.25 * size} style={{ fill: SURFACE, stroke: FAINT }} />;
+  // The badge is drawn at the corner of a larger plate.
+  const plate = 1.75 * size;
   return (
-    <>
-      <circle
-        r={0.45 * size}
-        strokeWidth={1.6}
-        style={{ fill: tint("orange", 0.3), stroke: color("orange") }}
-      />
-      <Food name={RECIPES[index % RECIPES.length]!} size={0.65 * size} />
-    </>
+    <At x={-0.32 * plate} y={-0.32 * plate}>
+      <Moved size={plate} />
+    </At>
   );
 }
 
@@ -72,13 +61,13 @@ function Picture({ width, height }: PictureProps<null>) {
             <Text x={isWide ? 0 : pitch} text={name} size={1.2 * font} />
             {KEYS.map((i) => (
               <At key={i} x={pitch * ((i % 10) - 4.5)} y={pitch * (10.7 - Math.floor(i / 10))}>
-                <Plate index={i} size={pitch} moves={i < moved} />
+                <Key size={pitch} moves={i < moved} />
               </At>
             ))}
             <Chip
               y={12.2 * pitch}
               text={`${shares}/${servers + 1} of the keys move`}
-              hue="orange"
+              hue={isSwamped ? "bad" : "good"}
               size={font}
             />
           </At>

@@ -202,7 +202,9 @@ function Round({ facts, width, messages, deciding }: Props) {
   // While only Bob is cooking, his messages would seem to be Alice's, because they pass right by her.
   const isAliceAway = facts.cooks.join() === "c2" && !facts.hasTally;
   const isAway = (id: string) =>
-    id === "c1" ? isAliceAway : !facts.hasBob && !facts.cooks.includes(id);
+    id === "c1"
+      ? isAliceAway
+      : standIn !== undefined || (!facts.hasBob && !facts.cooks.includes(id));
   const isLowerRight = (id: string) => Math.floor(4 * (seatOf(id) ?? 0)) === 1;
   /** Returns whether a chef sits on the right with no one below, which leaves room for a link on a phone. */
   const isBeside = (id: string) =>

@@ -76,7 +76,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [cx, radius, head, font] = width > 500 ? [270, 142, 42, 20] : [142, 100, 25, 13];
   const placeOf = (position: number, r = radius): Point => [
     cx + r * Math.sin((2 * Math.PI * position) / SLOTS),
-    height / 2 + 12 - r * Math.cos((2 * Math.PI * position) / SLOTS),
+    height / 2 - r * Math.cos((2 * Math.PI * position) / SLOTS),
   ];
   const loads = seats.map((_, chef) =>
     RECIPES.filter(([, at]) => ownerOf(at, seats) === chef).map(([name]) => name),
@@ -85,10 +85,10 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Wall width={width} height={height} />
-      {!isForChild && <ExampleTag x={6} y={24} anchor="start" size={13} isStacked />}
+      <ExampleTag x={6} y={24} anchor="start" size={13} />
       <circle
         cx={cx}
-        cy={height / 2 + 12}
+        cy={height / 2}
         r={radius}
         style={{ fill: isFair ? tint("good") : SCENERY.paper }}
       />
@@ -109,8 +109,19 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         );
       })}
+      {!isForChild &&
+        [0, 25, 50, 75].map((mark) => {
+          const [x, y] = placeOf((SLOTS * mark) / 100, radius + 6 + 0.8 * font);
+          const isCovered = seats.some(
+            (seat) =>
+              Math.abs(((seat - (SLOTS * mark) / 100 + 1.5 * SLOTS) % SLOTS) - SLOTS / 2) < 1,
+          );
+          return (
+            !isCovered && <Text key={mark} x={x} y={y} text={`${mark}`} size={font} hue="gray" />
+          );
+        })}
       {isFair ? (
-        <Emblem name="party-popper" x={cx} y={height / 2 - font} size={3 * font} />
+        <Emblem name="party-popper" x={cx} y={height / 2 - 1.5 * font} size={3 * font} />
       ) : (
         <Arrow
           from={placeOf(-2.5, 0.4 * radius)}
@@ -121,35 +132,25 @@ function Picture({ width, height }: PictureProps<null>) {
       )}
       <Text
         x={cx}
-        y={height / 2 + 1.6 * font}
+        y={height / 2 + font}
         text={isFair ? "That’s fair!" : `Goal: ${FAIR} each`}
         size={font}
       />
       {seats.map((seat, chef) => {
         const distance = radius + 0.6 * head + (width > 500 ? 24 : 14);
         const [x, y] = placeOf(seat, distance);
-        // The name is next to the chef along the ring, on the lower side, away from the hat.
-        const [nameX, nameY] = placeOf(seat + (seat < SLOTS / 2 ? 0.55 : -0.55), distance);
         const { length } = loads[chef]!;
         const stops = SEATS.filter((one) => one === seat || !seats.includes(one));
         return (
           <g key={chef}>
-            <At x={x} y={y}>
+            {/* The head is lower than its place, so that the hat clears the ring. */}
+            <At x={x} y={y + 0.3 * head}>
               <Portrait
                 server={chef + 1}
                 size={head}
+                isLettered
                 mood={length > FAIR ? "worried" : length < FAIR ? "neutral" : "happy"}
               />
-              {!isForChild && (
-                <Chip
-                  x={nameX - x}
-                  y={nameY - y}
-                  text={`s${chef + 1}`}
-                  hue={hueOf(chef + 1)}
-                  look="solid"
-                  size={13}
-                />
-              )}
             </At>
             <At x={width > 500 ? 610 : 326} y={height * (0.1 + 0.3 * chef)}>
               <Load server={chef + 1} foods={loads[chef]!} font={font} />

@@ -7,14 +7,18 @@ interface PortraitProps {
   readonly server: number;
   readonly size: number;
   readonly mood: Mood;
+  /** Whether the hat has the server's letter on it. */
+  readonly isLettered?: boolean;
 }
 
-export function Portrait({ server, size, mood }: PortraitProps) {
+export function Portrait({ server, size, mood, isLettered = false }: PortraitProps) {
   const { isForChild } = useEnvironment();
   return (
     <>
       <Head id={`s${server}`} look={lookOf(server)} size={size} mood={mood} />
-      {!isForChild && <Hat hue={hueOf(server)} size={size} />}
+      {!isForChild && (
+        <Hat hue={hueOf(server)} size={size} letter={isLettered ? `s${server}` : undefined} />
+      )}
     </>
   );
 }

@@ -13,6 +13,7 @@ import {
   SCENERY,
   Scenery,
   SURFACE,
+  Text,
   tint,
   useEnvironment,
   type Hue,
@@ -120,18 +121,27 @@ export function Hat({
   hue,
   size,
   isSolid = false,
+  letter,
 }: {
   readonly hue: Hue;
   readonly size: number;
   readonly isSolid?: boolean;
+  /** The server to name on the hat. A child's animals have names that are too long for it. */
+  readonly letter?: string | undefined;
 }) {
+  const { isForChild } = useEnvironment();
   return (
-    <path
-      transform={`scale(${size / 40})`}
-      d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
-      strokeWidth={2}
-      style={{ fill: isSolid ? color(hue) : tint(hue, 0.45), stroke: EDGE }}
-    />
+    <>
+      <path
+        transform={`scale(${size / 40})`}
+        d="M-13 -12 V-21 a8 8 0 1 1 5 -13 a10 9 0 0 1 16 0 a8 8 0 1 1 5 13 V-12 Z"
+        strokeWidth={2}
+        style={{ fill: isSolid ? color(hue) : tint(hue, 0.45), stroke: EDGE }}
+      />
+      {letter && !isForChild && (
+        <Text y={-0.64 * size} text={letter} size={Math.max(13, 0.44 * size)} />
+      )}
+    </>
   );
 }
 

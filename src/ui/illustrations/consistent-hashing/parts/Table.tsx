@@ -11,6 +11,7 @@ import {
   hueOf,
   Mark,
   SCENERY,
+  spread,
   Text,
   tint,
   useEnvironment,
@@ -67,7 +68,7 @@ function VirtualNode(hat: ComponentProps<typeof Hat>) {
       as="Virtual node: one of a server’s positions on the ring"
       forChild="Hat: one of a friend’s places at the table"
     >
-      <Hat {...hat} isSolid />
+      <Hat {...hat} />
     </Explained>
   );
 }
@@ -81,8 +82,11 @@ interface TableProps {
 }
 
 export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
-  const { isForChild, isPlanning, measure } = useEnvironment();
-  const { points, occupied, servers, headline, only } = facts;
+  const { isForChild, measure } = useEnvironment();
+  const { points, occupied, servers, headline, only, spotlight } = facts;
+  /** Returns whether the arc that contains this position is drawn at full strength. */
+  const isLit = (at: number) =>
+    !spotlight || spotlight.includes((points.find((point) => point.at >= at) ?? points[0]!).at);
   // The child's question about the mango comes before the beat that adds the other keys.
   const placed =
     only && !isForChild ? facts.keys.filter(({ id }) => only.includes(id)) : facts.keys;
@@ -123,7 +127,12 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           <path
             key={at}
             d={`${arc(points.at(i - 1)!.at, at, radius)} L0 0 Z`}
-            style={{ fill: tint(open ? "gray" : hueIn(facts, node), 0.24) }}
+            style={{
+              fill: tint(
+                open ? "gray" : hueIn(facts, node),
+                !spotlight ? 0.24 : isLit(at) ? 0.5 : 0,
+              ),
+            }}
           />
         ))}
       <circle r={0.44 * radius} style={{ fill: SCENERY.paper }} />
@@ -141,10 +150,10 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       {points.length <= MAX_HATS &&
         servers.every(({ seats: own }) => own.length === 0) &&
         points
-          .filter(({ at }) => occupied.includes(at))
+          .filter(({ at }) => occupied.includes(at) && isLit(at))
           .map(({ at, arc: { node } }) => (
             <At key={at} {...placeAt(at, radius + 0.25 * rim)} rotate={360 * at}>
-              <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} />
+              <VirtualNode hue={hueIn(facts, node)} size={(spotlight ? 1.5 : 1.1) * rim} isSolid />
             </At>
           ))}
       {points.map(({ at, arc: { node, open } }, i) => (
@@ -154,6 +163,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           strokeWidth={rim}
           strokeLinecap="butt"
           strokeDasharray={open ? "6 5" : undefined}
+          opacity={isLit(at) ? 1 : 0.22}
           style={{ fill: "none", stroke: color(hueIn(facts, node)) }}
         />
       ))}
@@ -187,6 +197,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             <path
               key={dish.id}
               d={spoke(dish.at, depthOf(track), radius)}
+              opacity={isLit(dish.at) ? 1 : 0.3}
               strokeWidth={2.5}
               style={{ stroke: color(hueIn(facts, dish.node)) }}
             />
@@ -196,6 +207,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
         <At
           key={dish.id}
           {...placeAt(dish.at, dish.emblem ? depthOf(track) : outer - (i % 4) * (plate / 4))}
+          opacity={isLit(dish.at) ? 1 : 0.3}
         >
           {dish.emblem ? (
             <Plate
@@ -234,58 +246,49 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
         </>
       )}
       {servers.map((server) =>
-        server.seats.map((at, n) =>
-          server.seats.length === 1 ? (
-            <g key={server.id}>
-              {!server.hasLeft && (
-                <At {...placeAt(at, radius)} opacity={server.isMember ? 1 : 0.55}>
-                  <circle
-                    r={rim / 2.6}
-                    strokeWidth={2}
-                    style={{ fill: SCENERY.paper, stroke: EDGE }}
-                  />
-                </At>
-              )}
-              <At
-                {...placeAt(
-                  at + (isWide && at > 0.5 && at < 0.9 ? 0.008 : 0),
-                  seats + (isWide ? setbackOf(at) : 0),
-                )}
-              >
-                <Chef
-                  server={server}
-                  facts={facts}
-                  size={isWide ? 36 : 22}
-                  isSeated
-                  tag={
-                    isForChild ? server.id : `${server.id}${isWide ? " at" : ""} ${server.label}`
-                  }
-                />
-                {asked && facts.replicas.includes(server.id) && (
-                  <At x={(at > 0.9 ? 1.3 : -1.5) * plate} y={-6}>
-                    <Plate
-                      dish={{ ...asked, open: false }}
-                      hue={hueOf(server.epoch)}
-                      size={1.25 * plate}
+        server.seats.map(
+          (at) =>
+            server.seats.length === 1 && (
+              <g key={server.id}>
+                {!server.hasLeft && (
+                  <At {...placeAt(at, radius)} opacity={server.isMember ? 1 : 0.55}>
+                    <circle
+                      r={rim / 2.6}
+                      strokeWidth={2}
+                      style={{ fill: SCENERY.paper, stroke: EDGE }}
                     />
                   </At>
                 )}
-              </At>
-            </g>
-          ) : (
-            <At
-              key={`${server.id} ${n}`}
-              {...placeAt(at, radius + 1.2 * rim)}
-              opacity={server.isMember ? 1 : isPlanning && !server.hasLeft ? 0.5 : 0}
-            >
-              <At y={1.2 * rim}>
-                <VirtualNode hue={hueOf(server.epoch)} size={(isWide ? 1.8 : 2.4) * rim} />
-              </At>
-            </At>
-          ),
+                <At
+                  {...placeAt(
+                    at + (isWide && at > 0.5 && at < 0.9 ? 0.008 : 0),
+                    seats + (isWide ? setbackOf(at) : 0),
+                  )}
+                >
+                  <Chef
+                    server={server}
+                    facts={facts}
+                    size={isWide ? 36 : 22}
+                    isSeated
+                    tag={
+                      isForChild ? server.id : `${server.id}${isWide ? " at" : ""} ${server.label}`
+                    }
+                  />
+                  {asked && facts.replicas.includes(server.id) && (
+                    <At x={(at > 0.9 ? 1.3 : -1.5) * plate} y={-6}>
+                      <Plate
+                        dish={{ ...asked, open: false }}
+                        hue={hueOf(server.epoch)}
+                        size={1.25 * plate}
+                      />
+                    </At>
+                  )}
+                </At>
+              </g>
+            ),
         ),
       )}
-      {isWide && !isForChild && <SeatNames facts={facts} radius={radius + 46} />}
+      <SavedSeats {...{ facts, radius, isWide }} />
       {hasHeadline && (
         <>
           <Text
@@ -306,15 +309,38 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   );
 }
 
-/** Names each virtual node, and moves a name along the ring if it would cover the one before it. */
-function SeatNames({ facts, radius }: { readonly facts: Kitchen; readonly radius: number }) {
-  const names: { at: number; text: string; epoch: number }[] = [];
-  const all = facts.servers.flatMap(({ id, epoch, seats, isMember }) =>
-    isMember && seats.length > 1 ? seats.map((at) => ({ at, text: id, epoch })) : [],
+/** Draws a lettered hat for each of a few virtual nodes. Hats that would overlap step aside, and a line marks each position. */
+function SavedSeats({
+  facts,
+  radius,
+  isWide,
+}: Pick<TableProps, "facts" | "radius"> & { readonly isWide: boolean }) {
+  const { isForChild, isPlanning } = useEnvironment();
+  const [size, orbit] = isWide ? [32, radius + 34] : [25, radius + 22];
+  const all = facts.servers
+    .filter(
+      ({ seats, isMember, hasLeft }) => seats.length > 1 && (isMember || (isPlanning && !hasLeft)),
+    )
+    .flatMap((server) => server.seats.map((at) => ({ at, server })))
+    .toSorted((a, b) => a.at - b.at);
+  const places = spread(
+    all.map(({ at }) => at),
+    (1.1 * size) / (2 * Math.PI * orbit),
+    -1,
+    2,
   );
-  for (const name of all.toSorted((a, b) => a.at - b.at))
-    names.push({ ...name, at: Math.max(name.at, (names.at(-1)?.at ?? -1) + 0.026) });
-  return names.map(({ at, text, epoch }) => (
-    <Chip key={at} {...placeAt(at, radius)} text={text} hue={hueOf(epoch)} look="solid" size={13} />
+  return all.map(({ at, server: { id, epoch, isMember } }, i) => (
+    <g key={at} opacity={isMember ? 1 : 0.55}>
+      <path
+        d={`M${polar(at, radius).join(" ")} L${polar(places[i]!, orbit).join(" ")}`}
+        strokeWidth={2.5}
+        style={{ stroke: color(hueOf(epoch)) }}
+      />
+      <At {...placeAt(places[i]!, orbit)}>
+        <At y={0.62 * size}>
+          <VirtualNode hue={hueOf(epoch)} size={size} isSolid={isForChild} letter={id} />
+        </At>
+      </At>
+    </g>
   ));
 }
