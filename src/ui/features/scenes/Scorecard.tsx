@@ -1,5 +1,4 @@
 import { Star } from "lucide-react";
-import { Fragment } from "react";
 import { useStore } from "zustand";
 import { finalChallengeLoader } from "../../../lessons/catalog/final-challenges.ts";
 import { Button } from "../../components/Button.tsx";
@@ -8,34 +7,28 @@ import { isCustomLesson } from "../../store/lesson-loader.ts";
 import { linkToLab } from "../../store/routes.ts";
 import { Medal, MEDALS, useBestMedal } from "../final-challenge/Medal.tsx";
 import { Album } from "../wins/Album.tsx";
-import { describeScore } from "./score-text.ts";
+import { describeScore, tallyStars } from "./score-text.ts";
 import styles from "./Scorecard.module.css";
 import starStyles from "./Stars.module.css";
 import { useStars } from "./Stars.tsx";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
-
-/** The label for each kind of star. */
-const TALLIES = {
-  prediction: "Right on the first try",
-  puzzle: "Puzzles solved",
-  experiment: "Experiments completed",
-  turn: "Exercises solved",
-};
 
 /** Covers the canvas at the end of a lesson. It sums up the stars, and leads to the exercises, the final challenge, and the lab. */
 export function Scorecard() {
   const lab = useLab();
   const isEmbedded = usePage((page) => page.embed !== null);
   const stars = useStars();
-  const scenes = useStore(useLessonPlayer().state, (state) => state.lesson?.scenes);
+  const player = useLessonPlayer();
+  const scenes = useStore(player.state, (state) => state.lesson?.scenes);
+  const id = useStore(player.state, (state) => state.id ?? "");
+  const hasChallenge = !useIsChildTrack() && Boolean(finalChallengeLoader(id));
+  const best = useBestMedal(id);
   if (stars.length === 0) return null;
-  const tally = (what: string): string => {
-    const own = stars.filter((star) => star.what === what);
-    return `${own.filter(({ earned }) => earned).length} of ${own.length}`;
-  };
+  const medal = hasChallenge && best > 0 ? MEDALS[best]!.toLowerCase() : null;
   const earned = stars.filter((star) => star.earned).length;
   const { headline, note } = describeScore(
     stars.map((star) => ({ ...star, isOptional: scenes?.[star.scene]?.isOptional === true })),
+    medal,
   );
   const openLab = async (): Promise<void> => {
     // The learner has just learned to read the lesson's picture, so the lab starts with it.
@@ -61,34 +54,31 @@ export function Scorecard() {
             />
           ))}
         </p>
-        <p className={styles.total}>{headline}</p>
+        <p className={styles.total}>
+          {medal && <Medal rank={best} />}
+          {headline}
+        </p>
         {note && <p>{note}</p>}
         <dl>
-          {Object.entries(TALLIES)
-            .filter(([what]) => stars.some((star) => star.what === what))
-            .map(([what, label]) => (
-              <Fragment key={what}>
-                <dt>{label}</dt>
-                <dd>{tally(what)}</dd>
-              </Fragment>
-            ))}
+          {tallyStars(stars).map(({ label, count, hasStars }) => (
+            <div key={label} data-earned={hasStars}>
+              <dt>{label}</dt>
+              <dd>{count}</dd>
+            </div>
+          ))}
         </dl>
-        <Album />
         <p className={styles.actions}>
-          <ChallengeOffer />
+          {hasChallenge && <ChallengeOffer best={best} />}
           {!isEmbedded && <Button onClick={() => void openLab()}>Break it yourself</Button>}
         </p>
+        <Album />
       </div>
     </section>
   );
 }
 
-function ChallengeOffer() {
+function ChallengeOffer({ best }: { readonly best: number }) {
   const player = useLessonPlayer();
-  const id = useStore(player.state, (state) => state.id ?? "");
-  const best = useBestMedal(id);
-  const isChild = useIsChildTrack();
-  if (isChild || !finalChallengeLoader(id)) return null;
   return (
     <button type="button" className={styles.challenge} onClick={() => void player.startChallenge()}>
       <Medal rank={best || 3} />

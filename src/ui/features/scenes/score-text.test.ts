@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { describeScore } from "./score-text.ts";
+import { describeScore, tallyStars } from "./score-text.ts";
 
 const EARNED = { earned: true, isOptional: false };
 const MISSED = { earned: false, isOptional: false };
@@ -26,4 +26,26 @@ test("a score of none or all needs no note", () => {
     headline: "You earned every star!",
     note: null,
   });
+});
+
+test("a medal leads the headline, with or without stars", () => {
+  expect(describeScore([EARNED, MISSED], "gold").headline).toBe(
+    "You earned the gold medal and 1 of 2 stars!",
+  );
+  expect(describeScore([MISSED], "silver").headline).toBe(
+    "You earned the silver medal! Ready to earn some stars?",
+  );
+});
+
+test("a kind of star that the learner has none of is offered instead of scored", () => {
+  expect(
+    tallyStars([
+      { what: "prediction", earned: false },
+      { what: "turn", earned: true },
+      { what: "turn", earned: false },
+    ]),
+  ).toEqual([
+    { label: "Questions", count: "1 star to earn", hasStars: false },
+    { label: "Exercises solved", count: "1 of 2", hasStars: true },
+  ]);
 });

@@ -10,7 +10,7 @@ import { Print } from "./Print.tsx";
 const plainText = (html: string): string =>
   new DOMParser().parseFromString(html, "text/html").body.textContent;
 
-/** Shows a frame for each of the lesson's exercises, with its task or a photo of the learner's win. A click opens it. */
+/** Shows a card for each of the lesson's exercises, with its task or a photo of the learner's win. A click opens it. */
 export function Album() {
   const player = useLessonPlayer();
   const { id, lesson } = useStore(player.state);
@@ -28,13 +28,20 @@ export function Album() {
               data-solved={earned}
               onClick={() => void player.goToExercise(scene)}
             >
-              <span className={styles.frame} aria-hidden="true">
-                {photo && <Print photo={photo} />}
-                {earned ? <Star className={starStyles.star} data-earned="true" /> : <Play />}
-                {!earned && <span>{plainText((turn ?? rolePlay)?.task ?? "")}</span>}
-              </span>
-              {title}
-              {isOptional && " (optional)"}
+              {earned && (
+                <span className={styles.frame} aria-hidden="true">
+                  {photo && <Print photo={photo} />}
+                  <Star className={starStyles.star} data-earned="true" />
+                </span>
+              )}
+              <b>
+                {!earned && <Play aria-hidden="true" />}
+                {title}
+                {isOptional && " (optional)"}
+              </b>
+              {!earned && (
+                <span aria-hidden="true">{plainText((turn ?? rolePlay)?.task ?? "")}</span>
+              )}
               <span className="hidden"> ({earned ? "solved" : "not solved yet"})</span>
             </button>
           </li>
