@@ -4,7 +4,7 @@
  */
 import { expect, test, type Page } from "@playwright/test";
 import { swipe } from "./pages/drag.ts";
-import { choose, menu, option, verdictOf } from "./pages/final-challenge.ts";
+import { choose, option, verdictOf } from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -16,9 +16,16 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await reader.button("Take the final challenge").click();
   await expect(page).toHaveURL(/scene=final/);
   await expect(reader.text).toContainText("Average wait (lower is better)");
-  await expect(rounds.getByRole("listitem").filter({ hasText: "holiday" })).toContainText(
-    "B is nearest",
-  );
+
+  // A later round's rules open on demand, with the other rounds' or alone.
+  const holiday = rounds.getByRole("listitem").filter({ hasText: "holiday" });
+  await expect(holiday).not.toContainText("B is nearest");
+  await reader.button("Show all rules").click();
+  await expect(holiday).toContainText("B is nearest");
+  await reader.button("Show less").click();
+  await expect(holiday).not.toContainText("B is nearest");
+  await holiday.getByRole("button").click();
+  await expect(holiday).toContainText("B is nearest");
 
   // The rounds play in motion, and stop at the first failure.
   await choose(page, "quorum", ["1", "5", "Strict"]);
@@ -41,23 +48,31 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await reader.button("Skip ahead").click();
   await expect(verdictOf(page)).toContainText("Silver!");
   await expect(page.getByRole("list", { name: "Medals" })).toContainText("Silver (won)");
-  const tried = page.getByRole("list", { name: "Plans that you’ve tried" }).getByRole("button");
-  await expect(tried).toHaveText([/3 · 3.*0\.34/, /1 · 5.*Failed round 2/]);
-  await tried.last().click();
-  await expect(menu(page, "Write quorum (W)").locator(":checked")).toHaveText("5");
+  const tried = page.getByRole("table", { name: "Plans that you’ve tried" });
+  await expect(tried.getByRole("button")).toHaveText([/Failed round\s2/, /Latest.*0\.34/]);
+  await expect(tried.locator("tbody :is(th, td)")).toHaveText(
+    [
+      ["Read quorum (R)", "1", "3 (changed)"],
+      ["Write quorum (W)", "5", "3 (changed)"],
+      ["Who counts", "Strict", "Strict"],
+    ].flat(),
+  );
+  await tried.getByRole("button").first().click();
+  await expect(option(page, "Write quorum (W)", "5")).toBeChecked();
 
   await reader.button("Back to summary").click();
   await expect(page).toHaveURL(/scene=end/);
   await page.reload();
   await expect(reader.button("Your best medal: Silver")).toBeVisible();
+  await expect(page.getByRole("region", { name: "Your stars" })).toContainText("the silver medal");
 });
 
 test("the keyboard plays a challenge, and the child's story leaves it", async ({ page }) => {
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/quorum?scene=final");
-  await menu(page, "Read quorum (R)").press("ArrowDown");
-  await expect(menu(page, "Read quorum (R)").locator(":checked")).toHaveText("2");
+  await option(page, "Read quorum (R)", "1").press("ArrowRight");
+  await expect(option(page, "Read quorum (R)", "2")).toBeChecked();
   await reader.button("Run my plan").press("Enter");
   await expect(verdictOf(page)).toContainText("No replica was in both quorums");
   await expect(reader.button("Edit plan")).toBeFocused();
@@ -83,7 +98,7 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await picture.getByRole("button", { name: /: 1.65/ }).click();
   await picture.getByRole("button", { name: /: 1.85/ }).press("Enter");
   await picture.getByRole("slider", { name: "That request takes" }).press("End");
-  await expect(menu(page, "That request takes").locator(":checked")).toHaveText("2 s");
+  await expect(option(page, "That request takes", "2 s")).toBeChecked();
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("Gold!");
 
@@ -104,6 +119,27 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await reader.button("Edit plan").click();
   await expect(photos).toHaveCount(0);
   await picture.getByRole("button", { name: /: Hotel$/ }).click();
+});
+
+test("the summary's Next lesson bar doesn't cover a practice question on a phone", async ({
+  page,
+}) => {
+  await page.setViewportSize(SCREENS.phone);
+  await page.goto("./#/quorum?scene=end");
+  const question = new Reader(page).text.locator("details", { hasText: "Review scene" }).first();
+  const bar = page.getByRole("link", { name: /^Next lesson/ });
+  const gap = async () => {
+    const { y, height } = (await question.boundingBox())!;
+    return (await bar.boundingBox())!.y - y - height;
+  };
+  // The sections above the question load later, which moves it.
+  await expect(async () => {
+    await question.evaluate((details) => details.scrollIntoView({ block: "end" }));
+    expect(await gap()).toBeGreaterThanOrEqual(0);
+  }).toPass({ timeout: 10_000 });
+  await question.locator("summary").click();
+  await expect(question).toHaveAttribute("open");
+  await expect.poll(gap).toBeGreaterThanOrEqual(0);
 });
 
 test.describe("a move on the schedule", () => {

@@ -1,15 +1,13 @@
 import type { PropsWithChildren } from "react";
 import { useStore } from "zustand";
-import { formatScore, medalOf, optionsOf, reaches } from "../../../worker/messages/plan.ts";
+import { formatScore, medalOf, reaches } from "../../../worker/messages/plan.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
 import { Confetti } from "../../illustrations/kit/Confetti.tsx";
+import { Attempts } from "./Attempts.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
-
-/** How many of the latest attempts are listed. */
-const MAX_ATTEMPTS = 4;
 
 interface Props {
   readonly player: ChallengePlayer;
@@ -73,43 +71,6 @@ function Targets({ player }: Props) {
             </span>
           </li>
         ))}
-      </ol>
-    </>
-  );
-}
-
-/** Lists the latest plans, once there are two to compare. A click goes back to one. */
-function Attempts({ player }: Props) {
-  const { challenge } = player;
-  const { scoring } = challenge;
-  const attempts = useStore(player.state, (state) => state.attempts);
-  if (attempts.length < 2) return null;
-  return (
-    <>
-      <h3 className={styles.heading}>Plans that you’ve tried</h3>
-      <ol className={styles.attempts} aria-label="Plans that you’ve tried">
-        {attempts
-          .slice(-MAX_ATTEMPTS)
-          .toReversed()
-          .map(({ plan, passed, score }) => (
-            <li key={plan.join()}>
-              <button type="button" onClick={() => void player.preview(0, plan)}>
-                <span>
-                  {optionsOf(challenge, plan)
-                    .map(({ label }) => label)
-                    .join(" · ")}
-                </span>
-                {score === null ? (
-                  <b data-failed>Failed round {passed + 1}</b>
-                ) : (
-                  <b>
-                    {formatScore(scoring, score)}
-                    <Medal rank={medalOf(scoring, score)} />
-                  </b>
-                )}
-              </button>
-            </li>
-          ))}
       </ol>
     </>
   );

@@ -13,13 +13,18 @@ export interface FinalChallengeProps {
   readonly part: "card" | "controls";
 }
 
+/** Returns how tall a window must be for the picture to stay large above the plan, in CSS pixels. */
+function windowHeightFor({ challenge: { questions } }: ChallengePlayer): number {
+  if (!questions.some(({ isTimed }) => isTimed)) return 680;
+  return questions.length < 4 ? 820 : 960;
+}
+
 /**
  * Shows a part of a lesson's final challenge. If the window has room, the plan is under the picture that it changes,
  * and the pane lists the rounds. Otherwise, they trade places, because the pane can scroll.
  */
 export function FinalChallenge({ player, part }: FinalChallengeProps) {
-  const hasSchedule = player.challenge.questions.some(({ isTimed }) => isTimed);
-  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${hasSchedule ? 820 : 680}px)`);
+  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${windowHeightFor(player)}px)`);
   const isPlanBelow = !usePage((page) => page.presenter) && hasRoom;
   const wasPlanBelow = useRef(isPlanBelow);
   // A change of layout, such as after zooming, removes the focused control.
@@ -30,7 +35,7 @@ export function FinalChallenge({ player, part }: FinalChallengeProps) {
   }, [isPlanBelow]);
   if (part === "controls")
     return isPlanBelow ? (
-      <PlanEditor player={player} isCompact />
+      <PlanEditor player={player} isUnderStage />
     ) : (
       <ChallengeControls player={player} />
     );

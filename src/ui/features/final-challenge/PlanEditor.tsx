@@ -6,32 +6,34 @@ import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Emblem } from "./Emblem.tsx";
 import { OptionHelp } from "./OptionHelp.tsx";
 import styles from "./Plan.module.css";
-import { PlanMenu, type ControlProps } from "./PlanMenu.tsx";
 import { Schedule } from "./Schedule.tsx";
-import { Track } from "./Track.tsx";
+import { Track, type ControlProps } from "./Track.tsx";
+
+/** A card is this many times as wide as a stop on a slider. */
+const CARD_WIDTH = 1.4;
 
 interface Props {
   readonly player: ChallengePlayer;
-  /** Whether the questions that have a control in the picture shrink to menus. */
-  readonly isCompact?: boolean;
+  /** Whether the plan is right under the picture, rather than in the pane. */
+  readonly isUnderStage?: boolean;
 }
 
 /** Shows the controls of the learner's plan: a schedule for its timed moves, and cards or a slider for each other question. */
-export function PlanEditor({ player, isCompact = false }: Props) {
+export function PlanEditor({ player, isUnderStage = false }: Props) {
   const { questions, scoring } = player.challenge;
   const { plan, phase } = useStore(player.state);
   const chosen = optionsOf(player.challenge, plan);
   const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
-  const isMenu = (question: PlanQuestion): boolean => isCompact && isInPicture(question);
   const columns = untimed.map(
-    ([, question]) => `minmax(min-content, ${isMenu(question) ? 2.5 : question.options.length}fr)`,
+    ([, { icon, options }]) =>
+      `minmax(min-content, ${options.length * (icon === null ? CARD_WIDTH : 1)}fr)`,
   );
   const cost = chosen.reduce((sum, option) => sum + option.cost, 0);
   return (
     <div className={styles.plan} role="group" aria-label="Your plan" data-plan>
       <p className={styles.tab}>
         <b>Your plan</b>
-        {!isCompact && questions.every(isInPicture) && (
+        {!isUnderStage && questions.every(isInPicture) && (
           <span data-hidden={phase !== "planning"}>Set it here or in the picture.</span>
         )}
         {scoring.type === "cost" && (
@@ -43,12 +45,12 @@ export function PlanEditor({ player, isCompact = false }: Props) {
       {untimed.length < questions.length && <Schedule player={player} />}
       <div className={styles.questions} style={{ gridTemplateColumns: columns.join(" ") }}>
         {untimed.map(([i, question]) => {
-          const Control = isMenu(question) ? PlanMenu : question.icon === null ? Cards : Slider;
+          const Control = question.icon === null ? Cards : Slider;
           return (
             <div key={question.label}>
               <p className={styles.label}>
                 <b aria-hidden="true">{question.label}</b>
-                {!isMenu(question) && question.options.some((option) => option.cost !== 0) && (
+                {question.options.some((option) => option.cost !== 0) && (
                   <span data-hidden={chosen[i]!.cost === 0}>
                     +{formatScore(scoring, chosen[i]!.cost)}
                   </span>
@@ -56,7 +58,6 @@ export function PlanEditor({ player, isCompact = false }: Props) {
               </p>
               <Control
                 question={question}
-                scoring={scoring}
                 chosen={plan[i]!}
                 onChoose={(option) => void player.choose(i, option)}
               />
@@ -93,8 +94,10 @@ function Slider(props: ControlProps) {
   const [box, width] = useWidth();
   const { options } = props.question;
   const longest = Math.max(...options.map(({ label }) => label.length));
+  // Each stop has room for its label and for a finger.
+  const stopWidth = Math.max(2.75, 0.53 * longest);
   return (
-    <div ref={box} style={{ minWidth: `${0.5 * (longest + 1) * options.length}em` }}>
+    <div ref={box} style={{ minWidth: `${stopWidth * options.length}em` }}>
       <Track {...props} width={width} xOf={(i) => (width * (i + 0.5)) / options.length} />
     </div>
   );

@@ -1,8 +1,9 @@
-import { Check, X } from "lucide-react";
-import { useEffect, useRef } from "react";
+import { Check, ChevronDown, X } from "lucide-react";
+import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Print } from "../wins/Print.tsx";
+import card from "./ChallengeCard.module.css";
 import { Checks, spoken } from "./Checks.tsx";
 import { Emblem } from "./Emblem.tsx";
 import styles from "./RoundCards.module.css";
@@ -12,50 +13,80 @@ interface Props {
   readonly player: ChallengePlayer;
 }
 
-/** Lists the rounds, each with its checks and a photo of how it ended. A click puts a round on the stage. */
+interface CardProps extends Props {
+  readonly index: number;
+  /** Whether the card shows its Watch line and its checks. */
+  readonly isOpen: boolean;
+  /** Whether the plan has passed every round. */
+  readonly isWon: boolean;
+}
+
+/** Lists the rounds, each with a photo of how it ended. A click puts a round on the stage and opens its rules. */
 export function RoundCards({ player }: Props) {
+  const { rounds } = player.challenge;
+  // A plan has to suit every round, so the learner can read all of their rules together.
+  const [showsAll, setShowsAll] = useState(false);
+  const { round, phase, results } = useStore(player.state);
+  const isWon = phase === "finished" && results.at(-1)!.passed;
+  // After a win, the rounds shrink to a row of photos, which leaves room for the medal and its explanation.
+  const isRow = isWon && !showsAll;
   return (
-    <ol className={styles.rounds} aria-label="Rounds">
-      {player.challenge.rounds.map(({ title }, i) => (
-        <RoundCard key={title} player={player} index={i} />
-      ))}
-    </ol>
+    <>
+      <div className={styles.header}>
+        <h3 className={card.heading}>One plan, {rounds.length} rounds</h3>
+        <button type="button" onClick={() => setShowsAll(!showsAll)}>
+          {showsAll ? "Show less" : "Show all rules"}
+        </button>
+      </div>
+      <ol className={styles.rounds} aria-label="Rounds" data-row={isRow}>
+        {rounds.map(({ title }, i) => (
+          <RoundCard
+            key={title}
+            player={player}
+            index={i}
+            isOpen={showsAll || (i === round && !isWon)}
+            isWon={isWon}
+          />
+        ))}
+      </ol>
+      {isRow && <Checks player={player} round={round} />}
+    </>
   );
 }
 
-function RoundCard({ player, index }: Props & { readonly index: number }) {
+function RoundCard({ player, index, isOpen, isWon }: CardProps) {
   const { title, icon, watch } = player.challenge.rounds[index]!;
   const { round, phase, results, played } = useStore(player.state);
   const photo = useRoundPhoto(player, index);
   const passed = index < played ? results[index]!.passed : undefined;
   const isCurrent = index === round;
-  const isWon = phase === "finished" && results.at(-1)!.passed;
-  const card = useRef<HTMLLIElement>(null);
+  const item = useRef<HTMLLIElement>(null);
   // The pane follows the rounds as they play. After a win, it returns to the top, where gold is explained.
   useEffect(() => {
     if (isCurrent && phase !== "planning" && !isWon)
-      card.current!.scrollIntoView({ block: "nearest" });
+      item.current!.scrollIntoView({ block: "nearest" });
   }, [isCurrent, phase, isWon]);
   useEffect(() => {
-    if (isWon) card.current!.closest("aside")!.scrollTo(0, 0);
+    if (isWon) item.current!.closest("aside")!.scrollTo(0, 0);
   }, [isWon]);
   return (
-    <li ref={card} data-passed={passed}>
-      <span className={styles.frame} aria-hidden="true">
-        {photo ? <Print photo={photo} /> : <Emblem name={icon} />}
-      </span>
+    <li ref={item} data-passed={passed}>
       <button
         type="button"
         aria-current={isCurrent ? "step" : undefined}
+        aria-expanded={isOpen}
         aria-label={`Round ${index + 1}: ${title}${spoken(passed)}`}
         onClick={() => void player.show(index)}
       >
         <b>{passed === undefined ? index + 1 : passed ? <Check /> : <X />}</b>
         {title}
+        <span className={styles.frame} aria-hidden="true">
+          {photo ? <Print photo={photo} /> : <Emblem name={icon} />}
+        </span>
+        <ChevronDown aria-hidden="true" />
       </button>
-      {/* A plan has to suit every round, so the learner sees what each one brings while making it. */}
-      {(phase === "planning" || (isCurrent && !isWon)) && <p>{watch}</p>}
-      <Checks player={player} round={index} />
+      {isOpen && <p>{watch}</p>}
+      {isOpen && <Checks player={player} round={index} />}
     </li>
   );
 }

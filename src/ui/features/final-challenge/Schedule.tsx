@@ -1,4 +1,5 @@
 import { useStore } from "zustand";
+import { plural } from "../../../sim/text/plural.ts";
 import { formatScore, moveTimeOf, optionsOf } from "../../../worker/messages/plan.ts";
 import { useRun } from "../../components/lab-context.ts";
 import { useWidth } from "../../components/use-measurement.ts";
@@ -64,7 +65,10 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
                   style={{ left: xOf(at), top: line * LINE_HEIGHT }}
                 >
                   {text}
-                  <span className="hidden"> at {at / 1e6} seconds</span>
+                  <span className="hidden">
+                    {" "}
+                    at {plural(at / 1e6, "{n} second", "{n} seconds")}
+                  </span>
                 </li>
               ))}
             </ol>

@@ -6,15 +6,18 @@ import styles from "./Track.module.css";
 /** How far the pointer must move before a press becomes a drag, in CSS pixels. */
 const DRAG_THRESHOLD = 4;
 
-interface Props {
+export interface ControlProps {
   readonly question: PlanQuestion;
   /** The index of the chosen option. */
   readonly chosen: number;
+  readonly onChoose: (option: number) => void;
+}
+
+interface Props extends ControlProps {
   /** Returns the distance from the track's left edge to the option with this index, in CSS pixels. */
   readonly xOf: (option: number) => number;
   /** The track's length, in CSS pixels. */
   readonly width: number;
-  readonly onChoose: (option: number) => void;
 }
 
 /** Shows a question as a token that snaps to its options. It's built from radio buttons, so keys work too. */
