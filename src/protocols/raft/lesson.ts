@@ -79,10 +79,11 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   "election timer": "egg timer",
   partition: "wall",
   show: "game",
+  jam: "drill",
   book: "pick",
   Book: "Pick",
   Booked: "Picked",
-  "Practice in": "Practice:",
+  "Jam in": "Drill:",
   x: "plan",
   y: "next",
   Rome: "Zoo",
@@ -127,7 +128,7 @@ export const travelerRenderer: NodeRenderer = {
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;
   }),
   request({ f, key, value }) {
-    const show = key === "y" ? "practice" : "show";
+    const show = key === "y" ? "jam" : "show";
     if (f === "read") return `find ${show}`;
     return f === "write"
       ? `book ${formatValue(value)}${key === "y" ? ` (${show})` : ""}`
@@ -137,7 +138,7 @@ export const travelerRenderer: NodeRenderer = {
     const { operation, outcome, value } = result;
     if (outcome === "ok" && operation.key === "y") {
       const city = operation.f === "read" ? value : operation.value;
-      return { text: city === null ? "No practice yet" : `Practice in ${formatValue(city)}` };
+      return { text: city === null ? "No jam yet" : `Jam in ${formatValue(city)}` };
     }
     if (outcome === "ok" && operation.f === "write")
       return { text: `Booked ${formatValue(operation.value)}` };
