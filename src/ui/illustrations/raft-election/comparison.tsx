@@ -20,8 +20,8 @@ import {
 /** The picture's height before scaling. */
 const HEIGHT = 330;
 const QUESTIONS = [
-  { text: "1. Last entry: later term wins", field: "term" },
-  { text: "2. If tied: longer log wins", field: "index" },
+  { text: "Later last term wins", field: "term", unit: "term" },
+  { text: "If tied, longer log wins", field: "index", unit: "length" },
 ] as const;
 
 const LANDMARKS: Readonly<Record<string, string>> = {
@@ -109,7 +109,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
           );
         })}
         {missed && <Missing city={missed} x={-reach} y={yOfEntry(candidate.log.length)} />}
-        {QUESTIONS.map(({ text, field }, i) => {
+        {QUESTIONS.map(({ text, field, unit }, i) => {
           const [left = 0, right = 0] = [candidate, voter].map(({ log }) => log.at(-1)?.[field]);
           return (
             <At key={field} y={246 + 53 * i}>
@@ -120,8 +120,8 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
                 height={48}
                 hue={left === right ? "gray" : "orange"}
               />
-              <Text x={-reach} text={String(left)} size={26} />
-              <Text x={reach} text={String(right)} size={26} />
+              <Text x={-reach} text={`${unit} ${left}`} size={18} />
+              <Text x={reach} text={`${unit} ${right}`} size={18} />
               <Text y={-10} text={text} weight={500} />
               <Text
                 y={10}
