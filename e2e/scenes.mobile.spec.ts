@@ -110,7 +110,7 @@ test("in landscape, the picture is legible, and a toy's goals come into view whe
 
   await reader.goTo("microservices", "4.3");
   const goals = page.getByRole("region", { name: "Goals" });
-  await expect(goals).toContainText("How this run ends");
+  await expect(goals).toContainText("Where you start");
   await expect(goals).not.toBeInViewport();
   const slider = page.getByRole("region", { name: "Experiment" }).getByRole("slider").first();
   await slider.tap({ position: { x: 150, y: 14 } });

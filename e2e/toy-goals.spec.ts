@@ -16,23 +16,24 @@ test("meeting all of a toy's goals earns a star, and a met goal can be replayed"
   const goals = page.getByRole("region", { name: "Goals" });
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/load-balancing?scene=3.3");
-  await expect(goals).toContainText("How this run ends");
-  await expect(goals).toContainText("Goals: 1 of");
-  await expect(goals.getByText("This one is done for you.")).toHaveCount(1);
+  await expect(goals).toContainText("Where you start");
+  await expect(goals).toContainText(outcomes[0]!.text.replaceAll(/<.*?>/g, ""));
+  await expect(goals).toContainText("Goals: 0 of 2");
+  await expect(goals).not.toContainText(outcomes[0]!.goal);
   await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
 
   await meetGoals(page, outcomes);
   await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
   expect(await axeViolations(page)).toEqual([]);
 
-  const { goal, text, example } = outcomes[0]!;
+  const { goal, text, example } = outcomes[1]!;
   await goals.getByRole("button", { name: goal }).press("Space");
   await expect(goals).toContainText(text.replaceAll(/<.*?>/g, ""));
   await expect(page.getByRole("region", { name: "Experiment" })).toContainText(example[0]!);
 
   const reader = new Reader(page);
   await reader.setLevel("Like I’m five");
-  await expect(goals).toContainText("Goals: 3 of 3");
+  await expect(goals).toContainText("Goals: 2 of 2");
 
   await reader.goTo("load-balancing", "end");
   await page.reload();
@@ -47,7 +48,7 @@ test("dragging past a goal explains it, but only letting go meets it", async ({ 
   const slider = page.getByRole("region", { name: "Experiment" }).getByRole("slider");
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/load-balancing?scene=3.3");
-  await expect(goals).toContainText("Goals: 1 of");
+  await expect(goals).toContainText("Goals: 0 of");
   const { x, y, width, height } = (await slider.boundingBox())!;
 
   await slider.hover();
@@ -59,12 +60,12 @@ test("dragging past a goal explains it, but only letting go meets it", async ({ 
     "aria-busy",
     "false",
   );
-  await expect(goals).toContainText("Goals: 1 of");
+  await expect(goals).toContainText("Goals: 0 of");
   await page.mouse.up();
-  await expect(goals).toContainText("Goals: 2 of");
+  await expect(goals).toContainText("Goals: 1 of");
 });
 
-test("a toy that plays by itself reports its outcome when it reaches its end", async ({ page }) => {
+test("a toy that plays by itself lists its goals before it reaches its end", async ({ page }) => {
   const goals = page.getByRole("region", { name: "Goals" });
   const reader = new Reader(page);
   await page.goto("./#/load-balancing?scene=3.2");
@@ -73,9 +74,27 @@ test("a toy that plays by itself reports its outcome when it reaches its end", a
     "The balancer switches to least connections. A’s count is the highest, so A gets nothing new.",
   );
   await reader.button("Next").click();
-  await expect(goals).toContainText("Goals: 0 of");
-  await expect(goals).not.toContainText("How this run ends");
-  await expect(goals).toContainText("How this run ends", { timeout: 40_000 });
+  const marks = page.getByRole("region", { name: "Experiment" }).locator("[data-tone]");
+  await expect(goals).toContainText("Goals: 0 of 2");
+  await expect(marks).toHaveCount(0);
+  await expect(marks).toHaveCount(1, { timeout: 40_000 });
+  await expect(goals).toContainText("Goals: 0 of 2");
+});
+
+test("a slider has one handle in the picture, and they light up together", async ({ page }) => {
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/cap?scene=8.3");
+  const handle = page.getByRole("slider", { name: "Delay between replicas, in the picture" });
+  const slider = page.getByRole("region", { name: "Experiment" }).getByRole("slider");
+  const lit = page.locator("[data-in-use]");
+  await expect(page.getByRole("region", { name: "Experiment" })).toContainText("in the picture");
+  await expect(handle).toHaveCount(1);
+  await slider.hover();
+  await expect(handle).toHaveAttribute("data-in-use");
+  await page.mouse.move(0, 0);
+  await expect(lit).toHaveCount(0);
+  await handle.focus();
+  await expect(lit).toHaveCount(2);
 });
 
 for (const position of ["3.exercise", "final"])

@@ -65,11 +65,17 @@ export async function meetGoals(page: Page, outcomes: readonly ToyOutcome[]): Pr
   };
   // The first example may be where the sliders already are, so they move away from it first.
   await enter(outcomes[1]!.example);
+  // The outcome that the toy opens with isn't a goal.
+  const count = outcomes.length - 1;
+  await expect(goals.getByRole("listitem")).toHaveCount(count);
+  const listed = await goals.getByRole("listitem").allTextContents();
   for (const { goal, example } of outcomes) {
     await enter(example);
-    await expect(goals.locator("[aria-current=true]")).toHaveText(goal);
+    await expect(goals.locator("[aria-current=true]")).toHaveText(
+      listed.includes(goal) ? [goal] : [],
+    );
   }
-  await expect(goals).toContainText(`Goals: ${outcomes.length} of ${outcomes.length}`);
+  await expect(goals).toContainText(`Goals: ${count} of ${count}`);
 }
 
 /** Tests every beat that has sliders. The page must have a laptop's size, and it has that size afterward. */

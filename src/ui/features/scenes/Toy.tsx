@@ -1,13 +1,21 @@
-import { useLayoutEffect, useMemo } from "react";
+import { useEffect, useLayoutEffect, useMemo, useState } from "react";
 import { useStore } from "zustand";
-import type { Beat, Slider, ToyOutcome } from "../../../lessons/catalog/lesson-scenes.ts";
-import { sliderScale } from "../../../worker/messages/parameter-range.ts";
-import { usePage, useRun } from "../../components/lab-context.ts";
-import { recordTrial, toyKey, toyTrials, trialOf, type Trial } from "../../store/toy-trials.ts";
-import { unitText } from "../overlays/Metrics.tsx";
-import { sliderText } from "./slider-text.ts";
+import type { Beat } from "../../../lessons/catalog/lesson-scenes.ts";
+import { useLab, usePage } from "../../components/lab-context.ts";
+import { progress } from "../../store/progress.ts";
+import {
+  goalsOf,
+  openingTrial,
+  recordTrial,
+  toyKey,
+  toyTrials,
+  trialMeeting,
+  trialOf,
+  type Trial,
+} from "../../store/toy-trials.ts";
 import styles from "./Toy.module.css";
 import { ToyOutcomes } from "./ToyOutcomes.tsx";
+import { ToySlider, type Mark } from "./ToySlider.tsx";
 import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useIsPointerDown } from "./use-is-pointer-down.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
@@ -32,10 +40,17 @@ export function Toy({ beat, part }: ToyProps) {
   // Only a value that the learner stops on counts. Otherwise, one sweep of a slider would meet every goal.
   const isChanging = useIsPointerDown() || isToyBusy;
   useLayoutEffect(() => {
-    if (part === "sliders" && id !== null && latest && !isChanging)
-      recordTrial(id, scene, beat, latest);
-  }, [part, id, scene, beat, latest, isChanging]);
+    if (part === "sliders" && id !== null && outcomes && latest && !isChanging)
+      recordTrial(id, scene, latest);
+  }, [part, id, scene, outcomes, latest, isChanging]);
   const trials = useStore(toyTrials).get(toyKey(id, scene)) ?? [];
+  const opening = useOpeningTrial(beat);
+  const isComplete =
+    outcomes && opening && goalsOf(outcomes, opening).every((i) => trialMeeting(i, trials));
+  useEffect(() => {
+    if (part === "sliders" && id !== null && isComplete)
+      progress.done({ lesson: id, what: "experiment", id: String(scene + 1) });
+  }, [part, id, scene, isComplete]);
   const repeat = ({ values }: Trial): void => {
     for (const [i, { parameter }] of sliders.entries())
       void player.toy.setSlider(parameter, values[i]!);
@@ -54,72 +69,39 @@ export function Toy({ beat, part }: ToyProps) {
         ))}
       </section>
     );
+  if (!outcomes || isPresented) return null;
+  if (!opening) return <div hidden data-loading-figure data-unmet="true" />;
   return (
-    outcomes &&
-    !isPresented && (
-      <ToyOutcomes
-        outcomes={outcomes}
-        trials={trials}
-        current={latest?.outcome ?? -1}
-        isUntouched={Object.keys(toy?.values ?? {}).length === 0}
-        canScroll={canScroll}
-        onRepeat={repeat}
-      />
-    )
+    <ToyOutcomes
+      outcomes={outcomes}
+      trials={trials}
+      opening={opening}
+      current={latest ?? opening}
+      canScroll={canScroll && Object.keys(toy?.values ?? {}).length > 0}
+      onRepeat={repeat}
+    />
   );
 }
 
-/** A value that the learner has tried, with the tone of its outcome. */
-interface Mark {
-  readonly value: string;
-  readonly tone: ToyOutcome["tone"] | undefined;
-}
+/** Each toy's opening trial, which its sliders and its goals share. */
+const openings = new WeakMap<Beat, Promise<Trial>>();
 
-function ToySlider({
-  slider,
-  marks,
-}: {
-  readonly slider: Slider;
-  readonly marks: readonly Mark[];
-}) {
-  const { parameter: id, runs, limits, label } = slider;
-  const player = useLessonPlayer();
-  const { toy, second } = useStore(player.state);
-  const parameter = usePage((page) =>
-    page.manifest?.parameters.find((candidate) => candidate.id === id),
-  );
-  const isChild = useIsChildTrack();
-  const top = useRun((run) => run.settings.parameters[id]);
-  const bottom = second?.run.live.getState().settings.parameters[id];
-  const range = parameter?.range && { ...parameter.range, ...limits };
-  if (!parameter || !range) return null;
-  const { first, last, step, write, positionOf } = sliderScale(range);
-  const value = toy?.values[id] ?? (runs === "bottom" ? bottom : top) ?? parameter.values[0]!.value;
-  const shown = sliderText(value + unitText(range.unit ?? ""), isChild);
-  return (
-    <label>
-      <span>
-        {label ?? parameter.label}: <strong>{shown}</strong>
-      </span>
-      <input
-        type="range"
-        aria-label={label ?? parameter.label}
-        aria-valuetext={shown}
-        min={first}
-        max={last}
-        data-step={step}
-        value={positionOf(value)}
-        onChange={(event) => void player.toy.setSlider(id, write(Number(event.target.value)))}
-      />
-      <span className={styles.marks} aria-hidden="true">
-        {marks.map((mark) => (
-          <i
-            key={mark.value}
-            data-tone={mark.tone}
-            style={{ left: `${(100 * (positionOf(mark.value) - first)) / (last - first)}%` }}
-          />
-        ))}
-      </span>
-    </label>
-  );
+/** Returns the trial that a toy opens with, once it's known. */
+function useOpeningTrial(beat: Beat): Trial | undefined {
+  const lab = useLab();
+  const { lesson, scene } = useStore(useLessonPlayer().state);
+  const figure = beat.shows === undefined ? (lesson?.scenes[scene]?.shows ?? null) : beat.shows;
+  const [known, setKnown] = useState<{ beat: Beat; trial: Trial }>();
+  useEffect(() => {
+    if (!beat.outcomes) return undefined;
+    // If the run can't be played out of sight, every outcome is a goal.
+    const opening =
+      openings.get(beat) ??
+      openingTrial(lab, beat, figure).catch((): Trial => ({ values: [], outcome: -1 }));
+    openings.set(beat, opening);
+    let isCurrent = true;
+    void opening.then((trial) => isCurrent && setKnown({ beat, trial }));
+    return () => void (isCurrent = false);
+  }, [lab, beat, figure]);
+  return known?.beat === beat ? known.trial : undefined;
 }
