@@ -66,7 +66,11 @@ function alertOf({ lost }: Albums, doing = "watching") {
 function isNews(message: Traveler, albums: Albums["albums"], all: readonly Traveler[]): boolean {
   const { label, from, to, fate } = message;
   const recipient = albums.find(({ id }) => id === to);
-  if (label.startsWith("refused")) return recipient?.isPrimary ?? false;
+  // A refusal shows that the fence works, until a new primary has replaced its recipient.
+  if (label.startsWith("refused"))
+    return (
+      recipient?.isPrimary === true || (fate === "flying" && albums.every((one) => !one.isPrimary))
+    );
   // A confirmation that a request is about to wait for mustn't appear halfway along its wire.
   const isAsked = all.some(
     (one) => CLIENTS.includes(one.from) && one.to === to && one.fate === "flying",
