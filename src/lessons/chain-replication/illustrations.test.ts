@@ -57,7 +57,7 @@ test("the lab has no picture of a longer chain", () => {
   expect(figureOf(play(scenario, "set replicas 5", 1), "lab-airport")).toBeNull();
 });
 
-test("Bob's first read finds the head dirty, and his second finds it clean", () => {
+test("after the write, Bob first finds the head dirty, and then finds it clean", () => {
   expect(figureOf(play(scenario, "7-dirty.txt", 3), "dirty-times")).toMatchObject({
     facts: { reads: [{ arrival: { id: "n1", isDirty: true } }, { arrival: { isDirty: false } }] },
   });
