@@ -28,7 +28,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Compare",
     "Compare",
   ],
-  "anti-entropy/outage": ["3.3", "Ann", "Bea", "Cy", "Dan", "Round 2", "Ann", "Eve", "Ida", "Max"],
+  "anti-entropy/outage": ["3.5", "Ann", "Bea", "Cy", "Dan", "Round 2", "Ann", "Eve", "Ida", "Max"],
   "api-gateway/doors": ["1.1", "Guard tickets", "Guard films", "Build one entrance"],
   "api-gateway/permission": ["2.4", "Check the key at Gateway", "Check the owner at Tickets"],
   "api-gateway/shared-counter": ["7.3", "Crash the counter", ["Backup limit", "50"]],
