@@ -379,7 +379,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "sharding/shard-key": ["6.3", "Customer", "Hash"],
   "split-brain/gate": ["7.6", "Accept", "Accept", "Reject", "Accept", "Accept", "Reject"],
   "split-brain/lease": ["9.3", ["Start of the freeze", "2 s"], ["Length of the freeze", "4 s"]],
-  "split-brain/splits": ["6.4", ["Servers on the left", "1"], ["Quorum", "4"]],
+  "split-brain/splits": ["6.6", ["Servers on the left", "1"], ["Quorum", "4"]],
   "swim/seesaw": ["4.5", ["Status", "suspected"], ["Incarnation", "#1"]],
   "three-phase-commit/hasty-abort": [
     "7.3",
