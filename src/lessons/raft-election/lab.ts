@@ -5,7 +5,7 @@ export const lab: LabGuide = {
   about: {
     five: "Mia’s soccer team needs a captain. If the captain stops calling, the animals vote for a new one.",
     student:
-      "The servers elect a [leader](term:leader) to handle Alice’s bookings for a show and a jam session. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
+      "The servers elect a [leader](term:leader) to handle Alice’s bookings for a show and a party. It sends [heartbeats](term:heartbeat) (AppendEntries), and a follower that misses them asks for votes (RequestVote).",
   },
   picture: "hall",
   mainSetting: { parameter: "random-timeouts" },

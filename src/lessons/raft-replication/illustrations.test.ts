@@ -52,7 +52,7 @@ test("steady reads and writes of two keys mislead no one", () => {
 test("a booking of a later show doesn’t move the next one", () => {
   const script = "set workload off; at 4s client c1 write x Oslo; at 6s client c2 write y Rome";
   expect(figureOf(play(scenario, script, 8), "trains")).toMatchObject({
-    facts: { show: "Oslo", clients: [{ says: "Booked Oslo" }, { says: "Jam in Rome" }] },
+    facts: { show: "Oslo", clients: [{ says: "Booked Oslo" }, { says: "Party in Rome" }] },
   });
 });
 

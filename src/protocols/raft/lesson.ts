@@ -79,11 +79,10 @@ export const raftChildNames: Readonly<Record<string, string>> = {
   "election timer": "egg timer",
   partition: "wall",
   show: "game",
-  jam: "drill",
   book: "pick",
   Book: "Pick",
   Booked: "Picked",
-  "Jam in": "Drill:",
+  "Party in": "Party:",
   x: "plan",
   y: "next",
   Rome: "Zoo",
@@ -128,7 +127,7 @@ export const travelerRenderer: NodeRenderer = {
     return f === "write" ? `Book ${formatValue(value)} …` : undefined;
   }),
   request({ f, key, value }) {
-    const show = key === "y" ? "jam" : "show";
+    const show = key === "y" ? "party" : "show";
     if (f === "read") return `find ${show}`;
     return f === "write"
       ? `book ${formatValue(value)}${key === "y" ? ` (${show})` : ""}`
@@ -138,7 +137,7 @@ export const travelerRenderer: NodeRenderer = {
     const { operation, outcome, value } = result;
     if (outcome === "ok" && operation.key === "y") {
       const city = operation.f === "read" ? value : operation.value;
-      return { text: city === null ? "No jam yet" : `Jam in ${formatValue(city)}` };
+      return { text: city === null ? "No party yet" : `Party in ${formatValue(city)}` };
     }
     if (outcome === "ok" && operation.f === "write")
       return { text: `Booked ${formatValue(operation.value)}` };

@@ -86,7 +86,7 @@ interface Request {
 const KEPT = 7;
 /** How many bookings are remembered. A city that isn't among them is older than all of them. */
 const REMEMBERED = 32;
-/** The key of the next show. Any other key is the band's jam session. */
+/** The key of the next show. Any other key is the band's party. */
 const NEXT = "x";
 const LONG_WAIT = 0.6 * SECOND;
 
@@ -150,7 +150,7 @@ function record(history: History, step: StepView, world: World): History {
 }
 
 function requestText({ f, key = NEXT, value }: NonNullable<ClientContext["operation"]>): string {
-  if (f === "read") return key === NEXT ? "Where to?" : "Jam where?";
+  if (f === "read") return key === NEXT ? "Where to?" : "Party where?";
   if (f === "write") return `Book ${formatValue(value)}…`;
   if (f === "members") return "New list…";
   return `${f === "add" ? "Add" : "Remove"} ${String(value)}…`;
@@ -180,7 +180,7 @@ function clientOf(node: NodeState, { requests }: History, now: number): TourClie
   if (key !== NEXT)
     return {
       ...quiet,
-      says: city === "nothing" ? "No jam yet" : `Jam in ${city}`,
+      says: city === "nothing" ? "No party yet" : `Party in ${city}`,
       state,
     };
   if (f !== "read") return { ...quiet, says: f === "write" ? `Booked ${city}` : "Done!", state };

@@ -346,9 +346,9 @@ export function lastWriteRows(log: Log<Command>, commitIndex: number): StoredRow
   const value = formatValue(command.operation.value);
   const pending = log.baseIndex + position + 1 > commitIndex;
   const title = `The last write in its log${pending ? ", not known to be committed" : ""}`;
-  // In the lessons' story, x is the city of the next show, and y is the band's next jam session.
+  // In the lessons' story, x is the city of the next show, and y is the band's next party.
   const { key } = command.operation;
-  const name = key === "x" ? "show" : key === "y" ? "jam" : key;
+  const name = key === "x" ? "show" : key === "y" ? "party" : key;
   return [{ value, text: `${name}: ${value}`, pending, title }];
 }
 
