@@ -51,7 +51,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Difficulty", "16×"],
   ],
   "blockchain/forge": [
-    "2.5",
+    "2.7",
     ["Block 1’s nonce", "hash 0713"],
     ["Block 2’s nonce", "hash 0452"],
     ["Block 3’s nonce", "hash 0294"],
@@ -110,7 +110,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["When Sun takes effect", "1.3 s"],
     ["When Fri takes effect", "1.1 s"],
     "Next history",
-    "It can’t be done",
+    "Rule it out",
     "Next history",
     ["When Sun takes effect", "1 s"],
     ["When Fri takes effect", "0.8 s"],
@@ -191,7 +191,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Ann writes the topping",
   ],
   "isolation/rounds": [
-    "3.3",
+    "3.6",
     ["When Kim’s move commits", "2nd"],
     ["When Lee’s move commits", "3rd"],
   ],
@@ -215,7 +215,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "load-balancing/visit": ["9.2", ["Where the cart is kept", "Shared"]],
   "lock-lease/checks": ["4.5", ["Where Alice freezes", "after step 5"]],
   "message-queue/door": ["4.4", "Remove Time", "Add Buyer", "Add Order"],
-  "message-queue/order": ["2.4", "Move Ann’s send job", "Move Ben’s fix job", "Move Cal’s fix job"],
+  "message-queue/order": ["2.5", "Move Ann’s send job", "Move Ben’s fix job", "Move Cal’s fix job"],
   "microservices/breaker": [
     "2.3",
     "Skip the call",
@@ -271,7 +271,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Hop to peer 48",
   ],
   "pbft/signatures": [
-    "3.3",
+    "3.4",
     "Ask A to sign Oslo",
     "Ask A to sign Rome",
     "Ask B to sign Oslo",
