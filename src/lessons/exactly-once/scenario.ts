@@ -126,7 +126,7 @@ export const scenario = lesson({
     IDs: "notes",
     "Did the payment go through?": "Did the coins move?",
     "Retries with IDs": "Notes with numbers",
-    "Retries without IDs": "Notes without numbers",
+    "Retrying after a timeout": "Asking again",
     "All in one write": "One stamp",
     "Two writes": "One at a time",
     "Three writes": "One at a time",

@@ -210,7 +210,7 @@ function bankAfter(
 function titleOf({ customers, bank, isLab }: Street): string {
   if (isLab) return "Did the payment go through? (latest tries)";
   if (customers.some(({ givesUp }) => givesUp)) return "Did the payment go through?";
-  return bank.ids ? "Retries with IDs" : "Retries without IDs";
+  return bank.ids ? "Retries with IDs" : "Retrying after a timeout";
 }
 
 const { defineMetric } = defineChecks();
