@@ -159,7 +159,7 @@ export default {
     [360, 172],
   ],
   describe: ({ facts: { customers, bank, timeout } }) =>
-    `The retry timeout is ${timeout / 1e6} seconds. Requests sent: ${customers[0]!.attempts.length}. ` +
+    `The retry timeout is ${timeout / 1e6} s. Requests sent: ${customers[0]!.attempts.length}. ` +
     `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Street>;
