@@ -144,7 +144,7 @@ export const memberRenderer = createRenderer<MemberContext, MemberDisk>({
         },
       }),
       ...statusLineOf(member),
-      rows: [membershipCells(member), ...newsOf(member)],
+      rows: [...listRowsOf(member), ...newsOf(member)],
       cells: cellsOf(member),
       fields: [
         ...inMemory({ incarnation }),
@@ -168,17 +168,19 @@ const lifeField = (life: number) => onDisk({ life });
 const MAX_INITIALS = 8;
 const SEVERITIES = { alive: "good", suspect: "warning", confirm: "bad" } as const;
 
-/** Draws the membership list as a strip of initials, or counts its live members if the group is too large for that. */
-function membershipCells({ id, members }: MemberContext): StoredRow {
+/**
+ * Counts the live members. If only one isn't alive, the row of news names it instead. If several aren't, a strip of
+ * initials shows which ones, as long as it fits.
+ */
+function listRowsOf({ id, members }: MemberContext): StoredRow[] {
   const roster = [id, ...Object.keys(members)]
     .toSorted((a, b) => a.length - b.length || (a < b ? -1 : 1))
     .map((name) => ({ name, severity: SEVERITIES[members[name]?.status ?? "alive"] }));
   const alive = roster.filter(({ severity }) => severity === "good").length;
-  return {
-    value: "trusted",
-    text: `${alive} alive`,
-    ...(roster.length <= MAX_INITIALS && { roster }),
-  };
+  const doubted = roster.length - alive;
+  if (doubted === 1) return [];
+  const hasStrip = doubted > 1 && roster.length <= MAX_INITIALS;
+  return [{ value: "trusted", text: `${alive} alive`, ...(hasStrip && { roster }) }];
 }
 
 /** Returns a row for the most serious news on the list, if there is any. */
