@@ -82,7 +82,7 @@ export function Seat({
       )}
       {!mascot && !hasTag && radius > 10 && <Text text={String(rank)} size={14} />}
       {hasTag && !isDecided && !isForChild && (state === "candidate" || state === "relaying") && (
-        <Explained as="Participant: has already sent an ID in this undecided election">
+        <Explained as="Participant: has sent or forwarded an ID, and is waiting for the result">
           <Emblem
             name="hourglass-not-done"
             x={side * 0.85 * radius}
