@@ -12,7 +12,7 @@ test("the learner recruits a traitor in the picture", async ({ page }) => {
   await page.goto("./#/byzantine-generals?scene=4.3");
   await reader.button("Your turn").click();
   await page.locator('#stage [data-subject="node g3"]').tap();
-  await page.getByRole("menuitem", { name: /alternates its story/ }).tap();
+  await page.getByRole("menuitem", { name: /sends conflicting plans/ }).tap();
   await expect(page.getByText("You turned Carl into a traitor")).toBeVisible();
   await new Lab(page).goTo(4);
   await expect(reader.caption).toHaveText("Solved!");

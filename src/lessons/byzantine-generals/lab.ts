@@ -130,9 +130,9 @@ export const lab: LabGuide = {
     {
       done: "traitor g0",
       text: {
-        five: "Use “Heal all.” Right-click the captain and pick “alternates its story.” Do the friends stay together?",
+        five: "Use “Heal all.” Right-click the captain and pick “sends conflicting plans.” Do the friends stay together?",
         student:
-          "Use “Heal all,” right-click the commander, and choose “alternates its story.” Do the lieutenants still agree?",
+          "Use “Heal all,” right-click the commander, and choose “sends conflicting plans.” Do the lieutenants still agree?",
       },
     },
     {

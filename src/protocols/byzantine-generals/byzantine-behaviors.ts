@@ -33,14 +33,14 @@ export const byzantineBehaviors: readonly ByzantineBehavior[] = [
   },
   {
     id: "lies-to-odd",
-    label: "lies to half of them",
+    label: "lies to half the lieutenants",
     help: "Lies to every other lieutenant, starting with the first, and tells the rest the truth.",
     kinds: GENERALS,
     says: rewritePlan((wanted, to) => (isOdd(to) ? opposite(wanted) : wanted)),
   },
   {
     id: "splits",
-    label: "alternates its story",
+    label: "sends conflicting plans",
     help: "Says “attack” to every other lieutenant, starting with the first, and “retreat” to the rest.",
     kinds: GENERALS,
     says: rewritePlan((_, to) => (isOdd(to) ? "attack" : "retreat")),
