@@ -90,7 +90,7 @@ function Picture({ width, height }: PictureProps<object>) {
   const xOf = (moment: number) => 3.8 * size + ((width - 4.4 * size) * moment) / END;
   const changes = changesOf(history, points);
   const isWon = isDecided && level === HISTORIES.length - 1;
-  const action = isWon ? "Play again" : isDecided ? "Next history" : "Impossible!";
+  const action = isWon ? "Play again" : isDecided ? "Next history" : "Rule it out";
   function goOn(): void {
     const next = (level + 1) % HISTORIES.length;
     setLevel(next);
