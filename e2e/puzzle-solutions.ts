@@ -131,7 +131,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Merge A’s copy",
     "Impossible!",
   ],
-  "crdt/positions": ["6.4", ["Position of the s", "5"]],
+  "crdt/positions": ["6.1", ["Position of the s", "5"]],
   "crdt/rules": ["2.5", ["Deliveries", "2"]],
   "event-sourcing/history": ["1.4", ["The last event to add", "v5"], "Add them up"],
   "failure-detection/detour": [
@@ -401,7 +401,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Logs to read", "2"],
     "Try the worst crash",
   ],
-  "vector-clocks/alibi": ["3.4", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
+  "vector-clocks/alibi": ["3.5", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
   "zab/adopt": ["4.8", "Adopt C’s", "Next crash", "Adopt B’s", "Next crash", "Adopt A’s"],
   "zab/entries": ["6.2", "Lose Alice’s result", "Replay Alice’s request"],
