@@ -7,8 +7,11 @@ import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 /** The most threads that are drawn. */
 const MAX_SHOWN = 100;
 
+const counted = (count: number, noun: string): string =>
+  `${count} ${noun}${count === 1 ? "" : "s"}`;
+
 const sumOf = ({ rate, wait }: Demand): string =>
-  `${rate} per second × ${wait} seconds = ${rate * wait} threads`;
+  `${rate} per second × ${counted(wait, "second")} = ${counted(rate * wait, "thread")}`;
 
 function Picture({ facts, width, height }: PictureProps<Demand>) {
   const { rate, wait, threads, orders, failedOrders } = facts;
@@ -29,7 +32,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
       <Text
         x={middle}
         y={0.06 * height}
-        text={`Each page view takes ${wait} seconds`}
+        text={`Each page view takes ${counted(wait, "second")}`}
         size={size}
       />
       {Array.from({ length: wait }, (_, i) => (
@@ -44,7 +47,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
       <Text
         x={left / 2}
         y={top + shop.height / 2}
-        text={`${rate} new\npage views\nper second`}
+        text={`${rate} new\npage view${rate === 1 ? "" : "s"}\nper second`}
         max={left - 12}
         size={Math.min(size, 17)}
       />
@@ -65,7 +68,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
             x={shop.width - 8}
             y={shop.height + 4}
             anchor="end"
-            text={`${missing} clerks short`}
+            text={`${counted(missing, "clerk")} short`}
             hue="bad"
             size={Math.min(size, 16)}
           />
@@ -74,7 +77,7 @@ function Picture({ facts, width, height }: PictureProps<Demand>) {
       <Text
         x={width / 2}
         y={0.81 * height}
-        text={isForChild ? `It would take ${rate * wait} waiters!` : sumOf(facts)}
+        text={isForChild ? `It would take ${counted(rate * wait, "waiter")}!` : sumOf(facts)}
         size={1.2 * size}
         hue={hue}
       />

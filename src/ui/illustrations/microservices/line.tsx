@@ -305,6 +305,6 @@ export default {
     [360, 170],
   ],
   describe: ({ facts: { length, gone }, deciding }) =>
-    `${length} orders are in line${deciding ? "" : `, and ${gone} of those customers gave up`}.`,
+    `${length === 1 ? "1 order is" : `${length} orders are`} in line${deciding ? "" : `, and ${gone} of those customers gave up`}.`,
   Picture,
 } satisfies Drawing<Line>;
