@@ -35,7 +35,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const levels = slots.map((slot, i) => i - slots.indexOf(slot));
   const extra = Math.max(...levels) + 1 - WORKERS;
   const gone = slots.filter((slot) => slot >= MAX_WAIT).length;
-  const problem = extra > 0 ? "Still a herd!" : gone > 0 && `${gone} shoppers left!`;
+  const problem =
+    extra > 0 ? "Still a herd!" : gone > 0 && `${gone} shopper${gone === 1 ? "" : "s"} left!`;
   const [dx, dy, floor, size] = [
     (width - 40) / SLOTS,
     0.09 * height,
