@@ -21,6 +21,7 @@ import {
   type Point,
 } from "../../kit/index.ts";
 import { Robot, STATE_HUES } from "./Agent.tsx";
+import { countMenus } from "./menus.ts";
 
 type Props = PictureProps<Restaurant>;
 
@@ -207,13 +208,14 @@ export function Menu({
   );
 }
 
-/** Draws what the manager pays on its side of the receipt, and the finished work on the agents’ side. */
-function Goods({ charges }: Pick<Restaurant, "charges">) {
+/** Draws what the manager pays on its side of the receipt, and the finished work on the other side. */
+function Goods({ charges, heard }: Pick<Restaurant, "charges" | "heard">) {
   const { isForChild } = useEnvironment();
+  const menus = countMenus(charges.length, heard);
   const coins = charges.reduce((sum, { price }) => sum + price, 0);
   return (
     <>
-      {charges.length === 0 && (
+      {menus === 0 && (
         <>
           <Panel x={220} y={14} width={80} height={96} isDashed />
           <Text
@@ -225,8 +227,8 @@ function Goods({ charges }: Pick<Restaurant, "charges">) {
           />
         </>
       )}
-      {charges.slice(0, 2).map((_, i) => (
-        <At key={i} x={charges.length > 1 ? 84 * i + 220 : 260} y={62} rotate={8 * i - 4}>
+      {Array.from({ length: menus }, (_, i) => (
+        <At key={i} x={menus > 1 ? 84 * i + 220 : 260} y={62} rotate={8 * i - 4}>
           {isForChild ? (
             <Emblem name="birthday-cake" size={72} />
           ) : (
@@ -290,7 +292,7 @@ export function Bill({ facts, width, height, deciding }: Props) {
         strokeWidth={1.6}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
-      {width > 500 && <Goods charges={charges} />}
+      {width > 500 && <Goods charges={charges} heard={facts.heard} />}
       <Text y={0.13 * height} text="c1’s bill" size={size} />
       {charges.length === 0 && (
         <Text
