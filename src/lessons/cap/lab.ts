@@ -98,7 +98,7 @@ export const lab: LabGuide = {
         student:
           "In this CA mode, replicas assume that a silent peer has crashed. After a partition, each side has its own primary, which is called [split brain](term:split-brain).",
         expert:
-          "Each side drops its silent peers and uses its lowest ID as the primary. With no quorum or fencing, a partition causes [split brain](term:split-brain), and both primaries acknowledge writes.",
+          "Each side drops its silent peers and makes the node with the lowest ID its primary. With no quorum or fencing, a partition causes [split brain](term:split-brain), and both primaries acknowledge writes.",
       },
     },
   ],

@@ -110,7 +110,7 @@ export const lab: LabGuide = {
     {
       settings: { data: "rows", isolation: "snapshot-isolation" },
       text: {
-        five: "Ann and Bob each work from a photo of the list. Both can see that the other is home, and both can leave Waffles alone.",
+        five: "Ann and Bob each work from a photo of the list. Each sees that the other is home, so they might both go out and leave Waffles all by himself.",
         student:
           "With [snapshot isolation](term:snapshot-isolation), each transaction reads from one snapshot. Two transactions can still read the same rows and write different ones, which is [write skew](term:write-skew).",
         expert:

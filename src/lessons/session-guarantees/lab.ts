@@ -49,7 +49,7 @@ export const lab: LabGuide = {
       text: {
         five: "A clerk who’s missing a note you need has to call around. If the call can’t get through, the clerk can’t help you.",
         student:
-          "A server that lacks a write that the session requires must fetch it first. If it can’t reach a server with that write, it doesn’t answer.",
+          "If a server is missing a write the session requires, it must fetch that write first. If it can’t reach a server with that write, it doesn’t answer.",
         expert:
           "A session stays available on the side of the partition that has its dependencies. Anywhere else, its requests block until those writes arrive.",
       },

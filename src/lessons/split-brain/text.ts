@@ -9,7 +9,7 @@ export const rules: readonly Rule[] = [
     label: "majority",
     eli5: "More than half of the animals have to agree on a new keeper. Otherwise, two of them could take the same number.",
     expert:
-      "A server claims the disk only after a majority votes for it. Each server votes once per epoch, and never while it hears a primary. With this rule off, two servers can take the same epoch, and the disk can’t tell them apart.",
+      "A server claims the disk only after a majority votes for it. Each server votes only once per epoch and won’t vote while it’s still hearing from a primary. With this rule off, two servers can take the same epoch, and the disk can’t tell them apart.",
     source: "Davidson, Garcia-Molina & Skeen 1985; Gifford 1979",
     realWorld:
       "Through version 6, Elasticsearch required administrators to set discovery.zen.minimum_master_nodes to a majority, and even that didn’t cover overlapping partitions (issue 2488, 2012). Redis Sentinel always needs a majority of its sentinels to authorize a failover.",
