@@ -230,7 +230,7 @@ function Picture(picture: PictureProps<Orders>) {
           size={width > 500 ? 17 : 13}
         />
       )}
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <ExampleTag x={facts.step === "pivot" ? width - 40 : width / 2} y={16} size={13} />
     </g>
   );
 }

@@ -128,12 +128,7 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <Floor width={width} height={height} />
       <Text x={one + whole.width / 2} y={0.38 * top} text="Monolith" size={1.2 * size} />
-      <Text
-        x={four + (isWide || isForChild ? lot : 48)}
-        y={0.38 * top}
-        text="Microservices"
-        size={1.2 * size}
-      />
+      <Text x={four + (isWide ? lot : 48)} y={0.38 * top} text="Microservices" size={1.2 * size} />
       <ExampleTag x={width - 6} y={0.34 * top} anchor="end" size={13} />
       <At x={one} y={top}>
         <Program {...whole} hue="orange" event={event}>

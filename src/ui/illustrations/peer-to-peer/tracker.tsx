@@ -87,7 +87,7 @@ function Picture({ facts: { holders }, width, height }: PictureProps<Tracker>) {
           ))}
         </At>
       ))}
-      <ExampleTag x={6} y={14} anchor="start" size={13} />
+      <ExampleTag x={index} y={row + 24} size={13} />
     </>
   );
 }
