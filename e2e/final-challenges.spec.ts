@@ -91,7 +91,6 @@ test("a learner plans in the picture, and then looks back at each round", async 
   const reader = new Reader(page);
   const picture = page.locator("#stage [data-illustration]");
   const rounds = page.getByRole("list", { name: "Rounds" });
-  const photos = rounds.locator("[data-photo]");
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/saga?scene=final");
   await picture.getByRole("button", { name: /: Flight$/ }).click();
@@ -102,22 +101,20 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("Gold!");
 
-  // Each photo has the description of the picture that it was taken of.
-  const endings = await photos.evaluateAll((all) => all.map((photo) => photo.dataset["photo"]!));
-  expect(new Set(endings).size).toBe(3);
-  for (const [i, ending] of endings.entries()) {
+  // Each round ends with a different picture, and the last one is on the stage.
+  const lastEnding = (await picture.getAttribute("aria-label"))!;
+  for (const i of [0, 1]) {
     await rounds.getByRole("button").nth(i).click();
-    await expect(picture).toHaveAccessibleName(ending);
+    await expect(picture).not.toHaveAccessibleName(lastEnding);
+    await rounds.getByRole("button").last().click();
+    await expect(picture).toHaveAccessibleName(lastEnding);
   }
   await page.getByRole("slider", { name: "Time" }).press("Home");
-  await expect(picture).not.toHaveAccessibleName(endings[2]!);
-  for (const [i, ending] of endings.entries())
-    await expect(photos.nth(i)).toHaveAttribute("data-photo", ending);
+  await expect(picture).not.toHaveAccessibleName(lastEnding);
   await expect(verdictOf(page)).toContainText("Gold!");
   expect(await axeViolations(page)).toEqual([]);
 
   await reader.button("Edit plan").click();
-  await expect(photos).toHaveCount(0);
   await picture.getByRole("button", { name: /: Hotel$/ }).click();
 });
 

@@ -2,12 +2,10 @@ import { Check, ChevronDown, X } from "lucide-react";
 import { useEffect, useRef, useState } from "react";
 import { useStore } from "zustand";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
-import { Print } from "../wins/Print.tsx";
 import card from "./ChallengeCard.module.css";
 import { Checks, spoken } from "./Checks.tsx";
 import { Emblem } from "./Emblem.tsx";
 import styles from "./RoundCards.module.css";
-import { useRoundPhoto } from "./use-round-photo.ts";
 
 interface Props {
   readonly player: ChallengePlayer;
@@ -21,14 +19,14 @@ interface CardProps extends Props {
   readonly isWon: boolean;
 }
 
-/** Lists the rounds, each with a photo of how it ended. A click puts a round on the stage and opens its rules. */
+/** Lists the rounds and their results. A click puts a round on the stage and opens its rules. */
 export function RoundCards({ player }: Props) {
   const { rounds } = player.challenge;
   // A plan has to suit every round, so the learner can read all of their rules together.
   const [showsAll, setShowsAll] = useState(false);
   const { round, phase, results } = useStore(player.state);
   const isWon = phase === "finished" && results.at(-1)!.passed;
-  // After a win, the rounds shrink to a row of photos, which leaves room for the medal and its explanation.
+  // After a win, the rounds shrink to one row, which leaves room for the medal and its explanation.
   const isRow = isWon && !showsAll;
   return (
     <>
@@ -57,7 +55,6 @@ export function RoundCards({ player }: Props) {
 function RoundCard({ player, index, isOpen, isWon }: CardProps) {
   const { title, icon, watch } = player.challenge.rounds[index]!;
   const { round, phase, results, played } = useStore(player.state);
-  const photo = useRoundPhoto(player, index);
   const passed = index < played ? results[index]!.passed : undefined;
   const isCurrent = index === round;
   const item = useRef<HTMLLIElement>(null);
@@ -81,7 +78,7 @@ function RoundCard({ player, index, isOpen, isWon }: CardProps) {
         <b>{passed === undefined ? index + 1 : passed ? <Check /> : <X />}</b>
         {title}
         <span className={styles.frame} aria-hidden="true">
-          {photo ? <Print photo={photo} /> : <Emblem name={icon} />}
+          <Emblem name={icon} />
         </span>
         <ChevronDown aria-hidden="true" />
       </button>

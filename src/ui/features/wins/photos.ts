@@ -25,7 +25,7 @@ function copyOfCanvas(canvas: HTMLCanvasElement): HTMLCanvasElement {
 }
 
 /** Copies the stage's illustration, or its canvas if there is no illustration. Returns null if it's empty. */
-export function copyStage(): Photo | null {
+function copyStage(): Photo | null {
   const picture = document.querySelector<SVGSVGElement>("#stage [data-illustration]");
   const canvas = document.querySelector<HTMLCanvasElement>(
     "#stage [data-canvas]:not([inert]) canvas",
