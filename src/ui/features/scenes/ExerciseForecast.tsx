@@ -29,13 +29,16 @@ export function ExerciseForecast() {
   const isSolved = solvedAt !== null;
   const { win = "You reached the goal." } = exercise;
   if (forecast.length === 0) return null;
+  // A long list of crossed-out events makes a win look like a failure, so only the outcome that it changed stays.
+  const outcome = forecast.findLast(({ state }) => state === "prevented");
+  const listed = forecast.filter(
+    (event) => !isSolved || event.state === "happened" || event === outcome,
+  );
   const items = [
-    ...forecast
-      .filter(({ state }) => !isSolved || state !== "upcoming")
-      .map((event) => ({
-        ...event,
-        mark: <ForecastMark state={event.state} number={event.number} />,
-      })),
+    ...listed.map((event) => ({
+      ...event,
+      mark: <ForecastMark state={event.state} number={event.number} />,
+    })),
     ...moves.slice(-MAX_MOVES).flatMap((move) => {
       const text = describeMove(move, { lesson, exercise, manifest, rows: rows.all });
       const mark = <MoveMark type={move.type} />;

@@ -29,8 +29,6 @@ interface TimelineProps {
 
 /** The least distance between the centers of two marks, in CSS pixels. It leaves room to stop between them. */
 const MARK_ROOM = 36;
-/** A break says what it means if its stretch is at least this long, in CSS pixels. */
-const LABEL_ROOM = 116;
 
 const percent = (place: number): string => `${100 * place}%`;
 
@@ -42,7 +40,6 @@ export function Timeline({ from, to, seek, events = [], moves = [] }: TimelinePr
   const times = events.map(({ at }) => at);
   const [track, width] = useWidth();
   const { places, breaks, placeOf, timeAt } = timeScale(from, to, times, MARK_ROOM / width);
-  const longest = breaks.toSorted((a, b) => a.length - b.length).at(-1);
   const marks = times.map((at, i) => ({ place: places[i]!, time: at + ROUNDING }));
   const slider = useTimeSlider({ from, timeAt, marks, seek: async (wanted) => seek?.(wanted) });
   const clock = useRef<HTMLSpanElement>(null);
@@ -77,12 +74,14 @@ export function Timeline({ from, to, seek, events = [], moves = [] }: TimelinePr
         {...(seek && slider)}
       >
         <span ref={played} className={styles.played} />
-        {breaks.map((one, i) => (
-          <span key={i} data-break className={styles.break} style={{ left: percent(one.place) }}>
-            {one === longest && one.length * width >= LABEL_ROOM && (
-              <span>{isChild ? "long wait" : "not to scale"}</span>
-            )}
-          </span>
+        {breaks.map((place, i) => (
+          <span
+            key={i}
+            data-break
+            className={styles.break}
+            style={{ left: percent(place) }}
+            title="This quiet stretch is shortened."
+          />
         ))}
         <span ref={head} data-playhead className={styles.head} />
         {events.map(({ title, mark }, i) => (

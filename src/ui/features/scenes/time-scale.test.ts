@@ -47,9 +47,6 @@ test("a timeline is to scale if its marks are far enough apart", () => {
 
 test("close marks put a break in each quiet stretch, unless they're simultaneous", () => {
   const { places, breaks } = timeScale(FROM, TO, [5_000_000, 5_001_000], MIN_GAP);
-  expect(breaks.map(({ place }) => place)).toEqual([
-    expect.closeTo(places[0]! / 2),
-    expect.closeTo((places[1]! + 1) / 2),
-  ]);
+  expect(breaks).toEqual([expect.closeTo(places[0]! / 2), expect.closeTo((places[1]! + 1) / 2)]);
   expect(timeScale(FROM, TO, [5_000_000, 5_000_000], MIN_GAP).breaks).toEqual([]);
 });

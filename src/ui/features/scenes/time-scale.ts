@@ -10,8 +10,8 @@ export interface TimeScale {
   timeAt(this: void, place: number): number;
   /** The place of each event, in the given order. Even simultaneous events have places of their own. */
   readonly places: readonly number[];
-  /** The middle and the length of each quiet stretch that is compressed, as fractions of the timeline. */
-  readonly breaks: readonly { readonly place: number; readonly length: number }[];
+  /** The place of the middle of each quiet stretch that is compressed. */
+  readonly breaks: readonly number[];
 }
 
 /** Returns the value of a piecewise linear function at `x`, or at the nearest end. At a jump, it returns the later value. */
@@ -60,7 +60,7 @@ export function timeScale(
     timeAt: (place) => interpolate(places, times, place),
     places: places.slice(1, -1),
     breaks: quiet.flatMap((length, i) =>
-      isDistorted && length >= shortest ? { place: places[i]! + length / 2, length } : [],
+      isDistorted && length >= shortest ? places[i]! + length / 2 : [],
     ),
   };
 }
