@@ -64,5 +64,7 @@ export function ToyOutcomes(props: ToyOutcomesProps) {
 
 function headingOf(current: Trial, opening: Trial): string {
   if (current.outcome !== opening.outcome) return "How this run ends";
-  return current.values.join() === opening.values.join() ? "Where you start" : "No goal here";
+  return current.values.join() === opening.values.join()
+    ? "Where you start"
+    : "Same result as at the start";
 }

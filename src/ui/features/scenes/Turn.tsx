@@ -30,9 +30,7 @@ export function Turn({ part }: TurnProps) {
   const here = parts?.[step];
   // A toy or a puzzle is already a task, so a second one would compete, and the button could seem to start it.
   if (toy || (here?.type === "beat" && here.isPuzzle))
-    return (
-      <p className={styles.optional}>When you’re done here, “Your turn” starts something new.</p>
-    );
+    return <p className={styles.optional}>“Your turn” opens the next exercise.</p>;
   return (
     <section
       className={styles.offer}

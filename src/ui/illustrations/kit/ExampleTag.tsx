@@ -9,8 +9,8 @@ export function ExampleTag(
 ) {
   return (
     <Explained
-      as="Sketch: drawn to explain the idea. The other pictures come from real code running on simulated computers."
-      forChild="Pretend: we made this up. In the other pictures, the computer really plays the game."
+      as="Sketch: an example, not a simulation"
+      forChild="Pretend: we made this picture up"
     >
       <Chip {...place} text={useEnvironment().isForChild ? "Pretend" : "Sketch"} />
     </Explained>
