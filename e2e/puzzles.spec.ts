@@ -45,12 +45,16 @@ test.describe("on a phone", () => {
       await page.goto(`./#/${drawing.split("/")[0]}?scene=${beat}`);
       await expect(puzzle).toHaveAttribute("data-puzzle", "unsolved");
       await expect(page.getByText("Solve the puzzle to earn a star.")).toBeAttached();
+      const explanation = page.getByRole("heading", { name: "Why that works" });
+      const offers = await page.getByRole("button", { name: "Show the explanation" }).count();
+      await expect(explanation).toHaveCount(0);
       for (const move of moves) {
         await play(picture, move);
         await expectLegibleCloseUps(page, `after ${String(move)}`);
       }
       await expect(puzzle).toHaveAttribute("data-puzzle", "solved");
       await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+      await expect(explanation).toHaveCount(offers);
       await page.setViewportSize(SCREENS.laptop);
       await expectLegibleCloseUps(page, "solved on a laptop");
     });
@@ -94,8 +98,46 @@ test("leaving a puzzle right after solving it still earns its star", async ({ pa
   await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
 });
 
+test("a stuck learner can read a puzzle's explanation, which doesn't earn its star", async ({
+  page,
+}) => {
+  const explanation = page.getByRole("heading", { name: "Why that works" });
+  await page.goto("./#/api-gateway?scene=5.4");
+  await page.getByRole("button", { name: "Show the explanation" }).click();
+  await expect(explanation).toBeInViewport();
+  await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
+  await page.getByRole("button", { name: "Hide the explanation" }).press("Enter");
+  await expect(explanation).toHaveCount(0);
+});
+
 test.describe("a drag in a puzzle", () => {
   test.use({ hasTouch: true, contextOptions: { reducedMotion: "reduce" } });
+
+  test("earns the star only if it ends on the solution", async ({ page }) => {
+    const picture = page.locator("#stage [data-illustration]");
+    const puzzle = picture.locator("[data-puzzle]");
+    const handle = picture.getByRole("slider", { name: "Dishes between checkpoints" });
+    const thumb = () => centerOf(handle.locator("circle").first());
+    await page.clock.install();
+    await page.goto("./#/agents?scene=4.2");
+    await handle.press("Home");
+    const start = await thumb();
+    await handle.press("End");
+    const end = await thumb();
+
+    await dragWithMouse(page, end, start);
+    for (
+      let { x } = start;
+      x < end.x && (await puzzle.getAttribute("data-puzzle")) !== "solved";
+      x += 8
+    )
+      await page.mouse.move(x, start.y);
+    await expect(puzzle).toHaveAttribute("data-puzzle", "solved");
+    await page.clock.runFor(2_000);
+    await expect(page.getByRole("banner")).toContainText(/0\/\d+ stars/);
+    await page.mouse.up();
+    await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
+  });
 
   test("makes its move, unless Escape cancels it", async ({ page }) => {
     const picture = page.locator("#stage [data-illustration]");

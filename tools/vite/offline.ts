@@ -41,6 +41,7 @@ export const LESSON_PARTS = [
   "ui/features/scenes/Dials.tsx",
   "ui/features/scenes/figures/dials.ts",
   "ui/features/scenes/RunChange.tsx",
+  "ui/features/scenes/PuzzleResult.tsx",
   "ui/features/scenes/NodePanel.tsx",
   "ui/features/picture-legend/SymbolTip.tsx",
   "ui/features/menu/CanvasMenu.tsx",

@@ -182,6 +182,7 @@ function skip(part: ScenePart): ScenePart {
         texts: {},
         outcomes: undefined,
         isPuzzle: undefined,
+        solved: undefined,
       }
     : { ...part, skipped: true, ask: "", text: "", answers: [] };
 }
@@ -197,6 +198,7 @@ function childPart(part: ScenePart, quote: Section | null): ScenePart {
     ...text,
     // Only the student's version of a puzzle has a tested solution.
     isPuzzle: undefined,
+    solved: undefined,
     outcomes: items.length > 0 ? rewordOutcomes(items, part.outcomes ?? []) : undefined,
     ...(beside && { run: { ...part.run!, beside } }),
     ...(sliders && { sliders }),

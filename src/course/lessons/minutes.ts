@@ -18,7 +18,7 @@ function countWords(texts: readonly (string | undefined)[]): number {
 
 /** Returns what a student reads in one step or question. Of a question's replies, that's only the right one. */
 function textsOf(part: ScenePart): readonly (string | undefined)[] {
-  if (part.type === "beat") return [part.watch, part.caption, part.texts.student];
+  if (part.type === "beat") return [part.watch, part.caption, part.texts.student, part.solved];
   const replies = part.answers.map(({ text, right, reply }) => (right ? `${text} ${reply}` : text));
   return [part.ask, part.text, ...replies];
 }

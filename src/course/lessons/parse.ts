@@ -52,6 +52,7 @@ import { spreadAnswers } from "./spread-answers.ts";
 import {
   EXERCISE_PREFIX,
   parseBeatText,
+  parsePuzzleText,
   parseQuestion,
   parseRequests,
   parseTimers,
@@ -75,7 +76,8 @@ function parseBeat(section: Section, { opens }: SceneRun, runs: ReadRun): Beat {
   let puzzle: Pick<Beat, "isPuzzle"> = {};
   const more = { puzzle: () => void (puzzle = { isPuzzle: true }) };
   const step = { ...parseStep(section, line, opens, runs, more), ...puzzle };
-  if (!step.sliders) return { type: "beat", ...parseBeatText(section), ...step };
+  if (!step.sliders)
+    return { type: "beat", ...(step.isPuzzle ? parsePuzzleText : parseBeatText)(section), ...step };
   const { items, rest } = splitOutcomes(section);
   const toy: Beat = { type: "beat", ...parseBeatText(rest), ...step };
   checkToy(toy, line);

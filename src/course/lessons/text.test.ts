@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { markdown, splitSections, type Node } from "./markdown.ts";
-import { parseBeatText, parsePrompts } from "./text.ts";
+import { parseBeatText, parsePrompts, parsePuzzleText } from "./text.ts";
 
 test("a prompt must belong to one of the exercise's tools", () => {
   expect(parsePrompts("cut = Click a road.", 3, ["cut"])).toEqual([
@@ -17,4 +17,19 @@ test("a caption never wraps inside a formula or a numbered name", () => {
   expect(parseBeatText(section!).caption.replaceAll("\u00A0", "~")).toBe(
     "Mailer~1 needs 3f~+~1 votes in term~2.",
   );
+});
+
+test("a puzzle's solution is kept apart from its task and its expert text", () => {
+  const paragraphs = [
+    "### Task",
+    "**Watch:** Look.",
+    "Rules.",
+    "**Solved:** Why.",
+    "More.",
+    "**Expert:** Depth.",
+  ];
+  const [section] = splitSections((markdown.parse(paragraphs.join("\n\n")) as Node).children!, 3);
+  const { texts, solved } = parsePuzzleText(section!);
+  expect(texts).toEqual({ student: "<p>Rules.</p>", expert: "<p>Depth.</p>" });
+  expect(solved).toMatch(/^<p>Why\.<\/p>\s*<p>More\.<\/p>$/);
 });

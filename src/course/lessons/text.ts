@@ -45,6 +45,26 @@ export function parseBeatText({
   };
 }
 
+/**
+ * Parses a puzzle's text, in which a `**Solved:**` paragraph and the student's paragraphs after it explain the solution.
+ * @throws LessonError if the Watch line is missing or malformed.
+ */
+export function parsePuzzleText(
+  section: Section,
+): Pick<Beat, "caption" | "watch" | "texts" | "solved"> {
+  const { body } = section;
+  const start = body.findIndex((node) => hasLabel(node, SOLVED_LABEL));
+  if (start < 0) return parseBeatText(section);
+  const expert = body.findIndex((node, i) => i > start && hasLabel(node, EXPERT_LABEL));
+  const count = (expert < 0 ? body.length : expert) - start;
+  return {
+    ...parseBeatText({ ...section, body: body.toSpliced(start, count) }),
+    solved: renderHtml(
+      body.slice(start, start + count).map((node) => withoutLabel(node, SOLVED_LABEL)),
+    ),
+  };
+}
+
 /** Splits an exercise's text into its optional Watch line and the rest. @throws LessonError if the line is too long. */
 export function splitExerciseText(body: readonly Node[]): {
   readonly watch: string | null;
@@ -128,12 +148,14 @@ function textsByLevel(body: readonly Node[]): Beat["texts"] {
   const student = start < 0 ? body : body.slice(0, start);
   return {
     ...(student.length > 0 && { student: renderHtml(student) }),
-    ...(start >= 0 && { expert: renderHtml(body.slice(start).map(withoutExpertLabel)) }),
+    ...(start >= 0 && {
+      expert: renderHtml(body.slice(start).map((node) => withoutLabel(node, EXPERT_LABEL))),
+    }),
   };
 }
 
-function withoutExpertLabel(node: Node): Node {
-  if (!hasLabel(node, EXPERT_LABEL)) return node;
+function withoutLabel(node: Node, label: string): Node {
+  if (!hasLabel(node, label)) return node;
   const [, first, ...rest] = node.children!;
   const start = first?.value ? { ...first, value: first.value.trimStart() } : first;
   return { ...node, children: start ? [start, ...rest] : [] };

@@ -197,6 +197,8 @@ export interface Beat {
   readonly sliders?: readonly Slider[];
   /** Set if the step's picture is a puzzle, which earns a star. A scene has at most one. */
   readonly isPuzzle?: true | undefined;
+  /** Explains a puzzle's solution. It's hidden until the learner solves the puzzle or asks for it. */
+  readonly solved?: Html | undefined;
   /** The ways in which a toy can end. The first one that matches is the run's outcome. */
   readonly outcomes?: readonly ToyOutcome[] | undefined;
   /** Set in the child's track if the story leaves this step out. */

@@ -52,7 +52,7 @@ ${each(scenes, (scene, i) => sceneSection(scene, `Scene ${i + 1} of ${scenes.len
 function sceneSection({ title, parts }: LessonScene, position: string): string {
   const beats = parts.filter((part) => part.type === "beat");
   return `<section class="more"><p class="label">${position}</p><h2>${escapeHtml(title)}</h2>
-${each(beats, ({ caption, texts }) => `<h3>${escapeHtml(caption)}</h3>${texts.student ?? ""}\n`)}</section>`;
+${each(beats, ({ caption, texts, solved = "" }) => `<h3>${escapeHtml(caption)}</h3>${texts.student ?? ""}${solved}\n`)}</section>`;
 }
 
 /** Turns the glossary terms, which the app shows with a popover, into links. */

@@ -2,12 +2,17 @@ import { ChevronUp, Eye } from "lucide-react";
 import { useStore } from "zustand";
 import type { Beat, SceneLesson } from "../../../lessons/catalog/lesson-scenes.ts";
 import { usePage } from "../../components/lab-context.ts";
+import { lazy } from "../../components/lazy.tsx";
+import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { countScenes } from "../../store/scene-positions.ts";
 import { BeatText } from "./EarlierText.tsx";
 import styles from "./Scenes.module.css";
-import { PuzzleStar } from "./Stars.tsx";
 import { useCaptionInPane } from "./use-caption-in-pane.ts";
 import { useLessonPlayer } from "./use-lesson-player.ts";
+
+const PuzzleResult = lazy(() =>
+  import("./PuzzleResult.tsx").then((file) => ({ default: file.PuzzleResult })),
+);
 
 /** The current step's text, in reading order: what to watch, what happened, and why. */
 export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; readonly beat: Beat }) {
@@ -45,7 +50,11 @@ export function BeatCard({ lesson, beat }: { readonly lesson: SceneLesson; reado
         <BeatText texts={beat.texts} level={level} />
         {!startsWithWatch && watch}
       </div>
-      {beat.isPuzzle && <PuzzleStar scene={scene} />}
+      {beat.isPuzzle && (
+        <LazyBoundary>
+          <PuzzleResult key={scene} scene={scene} explanation={beat.solved} />
+        </LazyBoundary>
+      )}
     </>
   );
 }

@@ -34,6 +34,7 @@ export const EarlierText = memo(function EarlierText({
           <p className={styles.said}>{beat.watch}</p>
           <p className={styles.said}>{beat.caption}</p>
           <BeatText texts={beat.texts} level={level} />
+          {beat.solved !== undefined && <Text html={beat.solved} />}
         </div>
       ))}
     </section>

@@ -35,18 +35,6 @@ export function StarCount() {
   );
 }
 
-/** Offers the star for the puzzle in a scene, given by its 0-based index. */
-export function PuzzleStar({ scene }: { readonly scene: number }) {
-  const star = useStars().find((one) => one.what === "puzzle" && one.scene === scene);
-  if (!star) return null;
-  return (
-    <p className={styles.puzzle}>
-      <Star aria-hidden="true" className={styles.star} data-earned={star.earned} />
-      {star.earned ? "You’ve earned this puzzle’s star." : "Solve the puzzle to earn a star."}
-    </p>
-  );
-}
-
 const SPARKS = 14;
 
 /** A star that bursts into view when the learner succeeds. */

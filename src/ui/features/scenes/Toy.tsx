@@ -17,7 +17,7 @@ import styles from "./Toy.module.css";
 import { ToyOutcomes } from "./ToyOutcomes.tsx";
 import { ToySlider, type Mark } from "./ToySlider.tsx";
 import { useCaptionInPane } from "./use-caption-in-pane.ts";
-import { useIsPointerDown } from "./use-is-pointer-down.ts";
+import { useIsPointerDown } from "../../components/use-is-pointer-down.ts";
 import { useIsChildTrack, useLessonPlayer } from "./use-lesson-player.ts";
 
 export interface ToyProps {
