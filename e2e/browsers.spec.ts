@@ -100,6 +100,7 @@ for (const hash of ["#/gossip/reference", "#/raft-reads?scene=7.4"])
   test(`long formulas in ${hash} scroll instead of widening the text`, async ({ page }) => {
     await page.setViewportSize({ width: 240, height: 700 });
     await page.goto(`./${hash}`);
+    if (hash.includes("scene")) await page.getByText("Show the explanation").click();
     await expect(page.locator("math").first()).toBeVisible();
     const formulas = await page.locator("[data-formula]").evaluateAll((all) =>
       all.map((item) => {

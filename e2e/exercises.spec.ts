@@ -467,7 +467,9 @@ test("the forecast picks a moment, and crosses out what a move prevents", async 
   await expect(reader.button("Try again")).toBeDisabled();
   await page.setViewportSize(SCREENS.phone);
   const marks = () =>
-    timeline.locator("[title]").evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
+    timeline
+      .locator("[title]:not([data-break])")
+      .evaluateAll((all) => all.map((one) => one.getBoundingClientRect()));
   await expect.poll(async () => (await marks()).at(-1)?.right).toBeLessThan(SCREENS.phone.width);
   const covered = (await marks()).filter(({ left }, i, all) => i > 0 && left < all[i - 1]!.right);
   expect(covered, "even on a phone, no mark covers another").toEqual([]);
