@@ -140,6 +140,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Cut the upper left link",
     "Cut the lower right link",
   ],
+  "exactly-once/copies": ["4.3", "Bob retries", "Carol pays Bob", "Bob retries"],
   "exactly-once/order": ["5.3", ["Crash", "after 1 write"], "Move ID #1", "Move Carol +10"],
   "exactly-once/stream": [
     "8.1",

@@ -131,7 +131,6 @@ export const scenario = lesson({
     "Two writes": "One at a time",
     "Three writes": "One at a time",
     "Ooh, a tip!": "Ooh, extra!",
-    "reply lost": "answer lost",
     retries: "extra notes",
     duplicates: "paid twice",
     Guarantee: "Note rule",

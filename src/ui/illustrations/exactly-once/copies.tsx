@@ -1,69 +1,142 @@
-/** A what-if: the learner sends more and more copies of three kinds of request. */
+/** A puzzle: the learner chooses what reaches the bank next, to break two of three kinds of request. */
 import { useState } from "react";
 import {
   At,
-  Envelope,
+  Bubble,
+  Chip,
   ExampleTag,
   Head,
   Panel,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
+import { Button } from "../kit/Button.tsx";
+import { Cheer } from "../kit/Cheer.tsx";
+import { balanceAfter, dueAfter, GIFT, REQUESTS, type Arrival } from "./parts/balances.ts";
 import { Coins } from "./parts/Coins.tsx";
 
-const REQUESTS = [
-  { text: "Subtract 10", isIdempotent: false },
-  { text: "Set to 90", isIdempotent: true },
-  { text: "−10, with an ID", isIdempotent: true },
-];
-const COUNTS = [1, 2, 3, 4, 5, 6];
+const WIDE = { font: 20, top: 92, button: 52, zoom: 1.25 };
+const NARROW = { font: 13, top: 66, button: 44, zoom: 0.8 };
 
-function Picture({ width, height }: PictureProps<null>) {
-  const [copies, setCopies] = useState(2);
-  const scale = width > 500 ? 1.45 : 1;
-  const dial = createDial("Copies", COUNTS, [copies, setCopies]);
-  const xOf = (count: number): number => width * (0.26 + 0.11 * count);
+const MESSAGES = {
+  first: { text: "Request", hue: "blue" },
+  retry: { text: "Retry", hue: "orange" },
+  gift: { text: `Carol +${GIFT}`, hue: "green" },
+} as const;
+/** This many messages can follow Bob's first request. */
+const MOST = 4;
+
+interface CardProps {
+  readonly text: string;
+  readonly coins: number;
+  readonly due: number;
+  readonly remark: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+/** Draws Bob's balance under one kind of request. The origin is the middle of the top edge. */
+function Card({ text, coins, due, remark, width, height }: CardProps) {
+  const { font, zoom } = width > 150 ? WIDE : NARROW;
+  const hue = coins === due ? "good" : "bad";
+  const floor = height - 3.5 * font;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <ExampleTag x={width - 10} y={18} anchor="end" size={13} />
-      {REQUESTS.map(({ text, isIdempotent }, i) => {
-        const coins = 100 - 10 * (isIdempotent ? 1 : copies);
-        const hue = coins === 90 ? "good" : "bad";
+      <Panel x={-width / 2} y={0} width={width} height={height} hue={hue} />
+      <Text y={1.2 * font} text={text} size={1.1 * font} weight={800} />
+      <At x={-0.29 * width} y={floor} scale={zoom}>
+        <Coins count={coins} due={due} />
+      </At>
+      <At x={0.2 * width} y={floor - 28 * zoom}>
+        <Head id="bob" size={56 * zoom} mood={coins === due ? "happy" : "sad"} />
+        <Bubble y={-32 * zoom} text={remark} size={Math.min(font, 17)} />
+      </At>
+      <Text y={floor + 1.1 * font} text={`${coins} coins`} size={1.3 * font} weight={800} />
+      <Text
+        y={floor + 2.5 * font}
+        text={coins === due ? "correct" : `should be ${due}`}
+        hue={hue}
+        size={font}
+      />
+    </>
+  );
+}
+
+function Picture({ width, height }: PictureProps<null>) {
+  const [arrivals, setArrivals] = useState<readonly Arrival[]>([]);
+  const { font, top, button } = width > 500 ? WIDE : NARROW;
+  const due = dueAfter(arrivals);
+  const balances = REQUESTS.map(({ repeat }) => balanceAfter(arrivals, repeat));
+  const isSolved = balances.filter((coins) => coins !== due).length === 2;
+  const isOpen = !isSolved && arrivals.length < MOST;
+  const hasGift = arrivals.includes("gift");
+  const [slot, column] = [(width - 8) / (MOST + 1), (width - 8) / REQUESTS.length];
+  const tape = ["first", ...arrivals] as const;
+  const buttons = [
+    { label: "Bob retries", next: [...arrivals, "retry"], isShown: isOpen },
+    { label: "Carol pays Bob", next: [...arrivals, "gift"], isShown: isOpen && !hasGift },
+    { label: "Start over", next: [], isShown: true },
+  ] as const;
+  const [content, upset] = hasGift
+    ? ["Thanks,\nCarol!", "I was\nrobbed!"]
+    : ["Paid\nonce.", "Hey, my\ncoins!"];
+  return (
+    <>
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Cheer when={isSolved} />
+      <Text
+        x={10}
+        y={0.25 * top}
+        anchor="start"
+        text="What reaches the bank, in order"
+        size={font}
+      />
+      <ExampleTag x={width - 8} y={0.25 * top} anchor="end" size={13} />
+      {Array.from({ length: MOST + 1 }, (_, i) => {
+        const kind = tape[i];
         return (
-          <At key={text} x={width * (0.175 + 0.325 * i)} y={38} scale={scale}>
-            <Panel x={-58} y={0} width={116} height={208} hue={hue} />
-            <Text y={20} text={text} size={14} weight={800} />
-            <At x={-25} y={152}>
-              <Coins count={coins} />
-            </At>
-            <Head id="bob" x={28} y={128} size={42} mood={coins === 90 ? "happy" : "sad"} />
-            <Text y={170} text={`100 → ${coins}`} size={19} weight={800} />
-            <Text
-              y={193}
-              text={isIdempotent ? "idempotent" : "not idempotent"}
-              hue={isIdempotent ? "good" : "bad"}
-              size={13}
-            />
-          </At>
+          <Chip
+            key={i}
+            x={4 + slot * (i + 0.5)}
+            y={0.68 * top}
+            {...(kind ? MESSAGES[kind] : { text: "?", look: "open" })}
+            size={font}
+            width={slot - 16}
+          />
         );
       })}
-      <Text
-        x={0.17 * width}
-        y={height - 42}
-        text={copies === 1 ? "1 copy" : `${copies} copies`}
-        size={18 * scale}
-      />
-      {COUNTS.map((count) => (
-        <At key={count} x={xOf(count)} y={height - 62} opacity={count <= copies ? 1 : 0.2}>
-          <Envelope size={32 * scale} />
-        </At>
-      ))}
-      <Thumb dial={dial} at={(count) => [xOf(count), height - 24]} />
+      <g aria-live="polite">
+        {REQUESTS.map(({ text }, i) => (
+          <At key={text} x={4 + column * (i + 0.5)} y={top}>
+            <Card
+              text={text}
+              coins={balances[i]!}
+              due={due}
+              remark={balances[i] === due ? content : upset}
+              width={column - 6}
+              height={height - top - button - 20}
+            />
+          </At>
+        ))}
+      </g>
+      {buttons.map(
+        ({ label, next, isShown }, i) =>
+          isShown && (
+            <At key={label} x={4 + column * (i + 0.5)} y={height - button / 2 - 9}>
+              <Button
+                label={label}
+                width={column - 6}
+                height={button}
+                onPress={() => setArrivals(next)}
+              >
+                <Text text={label} size={font + 1} />
+              </Button>
+            </At>
+          ),
+      )}
     </>
   );
 }
@@ -74,6 +147,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Starting from 100 coins, every copy of “subtract 10” takes 10 more. Any number of copies of “set to 90,” or of “subtract 10” with one ID, leaves 90.",
+    `Three kinds of request take Bob from 100 coins to 90: “subtract 10,” “set to 90,” and “subtract 10” with an ID. Buttons make Bob retry, or make Carol pay him ${GIFT}.`,
   Picture,
 } satisfies Drawing<null>;

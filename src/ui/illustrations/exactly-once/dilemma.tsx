@@ -54,7 +54,7 @@ function Cell({ story: { client, attempts, charges }, width, height }: CellProps
 
 function Picture({ facts, width, height }: PictureProps<Dilemma>) {
   const heading = width > 500 ? 36 : 24;
-  const room = height - 2 * heading - 2;
+  const room = height - 2 * heading - 6;
   const rows = [
     { title: "Send once: at most once", cases: facts.once, y: 0, tall: 0.36 * room },
     {
@@ -68,8 +68,8 @@ function Picture({ facts, width, height }: PictureProps<Dilemma>) {
     <At key={title} y={y}>
       <Text x={width / 2} y={heading / 2 + 1} text={title} size={0.56 * heading} weight={800} />
       {cases.map((story, i) => (
-        <At key={story.client} x={(i * width) / 2} y={heading}>
-          <Cell story={story} width={width / 2} height={tall} />
+        <At key={story.client} x={4 + i * (width / 2 - 4)} y={heading}>
+          <Cell story={story} width={width / 2 - 4} height={tall} />
         </At>
       ))}
     </At>

@@ -1,36 +1,36 @@
-/** The three designs, how many times each can run a payment, and what people call it. */
+/** The three designs, how many times each can run a payment, and the name of its guarantee. */
 import { At, Chip, color, Envelope, ExampleTag, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
-const HEADINGS = ["The app", "Times\npaid", "Engineers\nsay", "Some books\nsay"];
+const HEADINGS = ["The app", "Times paid", "Semantics"];
 const DESIGNS = [
   {
     app: "Sends once",
     requests: ["pay"],
     runs: "0 or 1",
     receipts: ["maybe"],
-    names: ["at most\nonce", "maybe"],
+    name: "at most once",
   },
   {
-    app: "Retries",
+    app: "Retries, no ID",
     requests: ["pay", "pay"],
     runs: "1 or more",
     receipts: ["sure", "extra"],
-    names: ["at least\nonce", "at least\nonce"],
+    name: "at least once",
   },
   {
-    app: "Reuses ID",
+    app: "Retries, same ID",
     requests: ["#1", "#1"],
     runs: "1",
     receipts: ["sure"],
-    names: ["effectively\nonce", "at most\nonce"],
+    name: "exactly once\n(in effect)",
   },
 ] as const;
 const HUES = { maybe: "gray", sure: "good", extra: "bad" } as const;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [top, size, zoom] = width > 500 ? [72, 20, 1.2] : [48, 13, 0.75];
-  const band = (height - top - 4) / DESIGNS.length;
+  const [top, size, zoom] = width > 500 ? [52, 20, 1.2] : [34, 13, 0.75];
+  const band = (height - top - 28) / DESIGNS.length;
   const column = (width - 24) / HEADINGS.length;
   const xOf = (i: number): number => 12 + column * (i + 0.5);
   return (
@@ -39,7 +39,7 @@ function Picture({ width, height }: PictureProps<null>) {
       {HEADINGS.map((text, i) => (
         <Text key={i} x={xOf(i)} y={top / 2 + 2} text={text} size={size} weight={800} />
       ))}
-      {DESIGNS.map(({ app, requests, runs, receipts, names }, row) => (
+      {DESIGNS.map(({ app, requests, runs, receipts, name }, row) => (
         <At key={app} y={top + band * (row + 0.5) - 4}>
           <Panel x={12} y={4 - band / 2} width={width - 24} height={band - 8} />
           {requests.map((label, i) => (
@@ -65,20 +65,17 @@ function Picture({ width, height }: PictureProps<null>) {
             </At>
           ))}
           <Text x={xOf(1)} y={0.28 * band} text={runs} size={size} />
-          {names.map((name, i) => (
-            <Chip
-              key={i}
-              x={xOf(2 + i)}
-              text={name}
-              hue={runs === "1" ? "good" : "gray"}
-              look={name.startsWith("effectively") ? "solid" : "soft"}
-              size={size}
-              width={0.8 * column}
-            />
-          ))}
+          <Chip
+            x={xOf(2)}
+            text={name}
+            hue={runs === "1" ? "good" : "gray"}
+            look={runs === "1" ? "solid" : "soft"}
+            size={size}
+            width={0.8 * column}
+          />
         </At>
       ))}
-      <ExampleTag x={width - 6} y={height - 16} anchor="end" size={13} />
+      <ExampleTag x={width - 12} y={height - 17} anchor="end" size={13} />
     </>
   );
 }
@@ -89,6 +86,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Engineers call sending once “at most once,” and textbooks call it “maybe.” Both call retrying “at least once.” Engineers call retrying with an ID “effectively once,” and textbooks call it “at most once.”",
+    "Sending once pays at most once. Retrying without an ID pays at least once. Retrying with the same ID takes effect exactly once.",
   Picture,
 } satisfies Drawing<null>;

@@ -156,9 +156,14 @@ function Picture({ width, height }: PictureProps<null>) {
                   hue="blue"
                   isDashed={!isSaved}
                 />
-                <Text y={0.36 * card} text={WRITES[write]} size={1.2 * font} weight={800} />
+                <path
+                  d={`M-12 ${0.11 * card} h24 m0 4 h-24`}
+                  strokeWidth={1.8}
+                  style={{ stroke: color("blue") }}
+                />
+                <Text y={0.44 * card} text={WRITES[write]} size={1.2 * font} weight={800} />
                 <Text
-                  y={0.73 * card}
+                  y={0.78 * card}
                   text={isSaved ? "on disk" : "lost"}
                   hue={isSaved ? "good" : "bad"}
                   size={font}

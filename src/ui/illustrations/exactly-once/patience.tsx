@@ -1,4 +1,4 @@
-/** One client's attempts on a timeline, where the retry timeout races the first response. */
+/** One client's attempts on a timeline that runs down, where the retry timeout races the first response. */
 import type { Leg } from "../../../protocols/exactly-once/attempts.ts";
 import type { Street } from "../../../protocols/exactly-once/street.ts";
 import {
@@ -6,7 +6,6 @@ import {
   At,
   Chip,
   color,
-  FAINT,
   Handle,
   Head,
   SCENERY,
@@ -25,10 +24,10 @@ import { Result } from "./parts/Trip.tsx";
 
 /** The time that the timeline covers, in simulated µs. */
 const SPAN = 1_500_000;
-/** The height of the client's line, and the widths of the client and the bank in the wide picture. */
-const TOP = 42;
+/** The height at which the first request leaves, and the widths of the client and the bank in the wide picture. */
+const TOP = 24;
 const PAYER = 186;
-const BANK = 190;
+const BANK = 130;
 
 function Picture({
   facts: { customers, bank, timeout },
@@ -41,26 +40,29 @@ function Picture({
   const customer = customers[0]!;
   const { id, attempts, isOverpaid } = customer;
   const isWide = width > 500;
-  const [left, right] = isWide ? [PAYER + 14, width - BANK - 22] : [62, width - 10];
-  const bottom = height - 56;
+  const [left, right] = isWide ? [PAYER + 4, width - BANK - 12] : [54, width - 3];
+  const [near, far] = [left + 78, right - 106];
+  const yAfter = (elapsed: number) => TOP + (height - TOP - 6) * Math.min(1, elapsed / SPAN);
   const start = attempts[0]?.sent ?? time;
-  const xAfter = (elapsed: number) => left + (right - left) * Math.min(1, elapsed / SPAN);
-  const xOf = (at: number) => xAfter(at - start);
+  const yOf = (at: number) => yAfter(at - start);
   /** Draws a message from where it left to where it is now. */
-  const flight = (leg: Leg, from: Point, level: number, hue: "blue" | "green") => {
+  const flight = (leg: Leg, from: Point, end: number, hue: "blue" | "green") => {
     const share = leg.ended ? 1 : (messages.find((one) => one.id === leg.message)?.progress ?? 0);
-    const to: Point = [xOf(leg.ended ?? time), from[1] + share * (level - from[1])];
+    const to: Point = [from[0] + share * (end - from[0]), yOf(leg.ended ?? time)];
     return share > 0 && <Arrow {...{ from, to, hue }} width={3} />;
   };
   const answer = attempts[0]?.response;
-  const coins = bank.accounts.find(({ owner }) => owner === id)!.coins;
+  const accounts = bank.accounts.filter(
+    ({ owner }) => owner === id || owner === customer.payment?.to,
+  );
+  const { spent } = accounts.find(({ owner }) => owner === id)!;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect
-        x={left - 8}
+        x={left}
         y={2}
-        width={right - left + 16}
+        width={right - left}
         height={height - 4}
         rx={12}
         opacity={0.7}
@@ -68,77 +70,81 @@ function Picture({
       />
       {isWide ? (
         <>
-          <At y={height / 2}>
-            <Payer customer={customer} time={time} width={PAYER} height={height} isHidden={false} />
+          <At y={height / 2 - 14}>
+            <Payer
+              customer={customer}
+              time={time}
+              width={PAYER}
+              height={height - 28}
+              isHidden={false}
+            />
           </At>
           <At x={width - BANK - 5} y={6}>
-            <Building bank={bank} width={BANK} height={height - 6} isShut={false} />
+            <Building
+              bank={{ ...bank, accounts }}
+              width={BANK}
+              height={height - 6}
+              isShut={false}
+            />
           </At>
         </>
       ) : (
-        <>
-          <Head id={id} x={27} y={TOP - 12} size={40} mood={isOverpaid ? "sad" : "neutral"} />
-          <Text
-            x={27}
-            y={TOP + 28}
-            text={`${coins}\ncoins`}
-            size={14}
-            hue={isOverpaid ? "bad" : undefined}
-          />
-        </>
+        <Head id={id} x={27} y={height / 2 - 24} size={42} mood={isOverpaid ? "sad" : "neutral"} />
       )}
-      <path
-        d={`M${left} ${TOP} H${right} M${left} ${bottom} H${right}`}
-        strokeWidth={3}
-        style={{ stroke: FAINT }}
+      <Chip
+        x={isWide ? PAYER / 2 : 27}
+        y={isWide ? height - 22 : height / 2 + 24}
+        text={isWide ? `${id} paid ${spent}` : `paid\n${spent}`}
+        hue={isOverpaid ? "bad" : "gray"}
+        look={isOverpaid ? "solid" : "soft"}
+        size={isWide ? 18 : 14}
       />
-      <Text
-        x={isWide ? left : 27}
-        y={isWide ? bottom + 14 : bottom}
-        anchor={isWide ? "start" : "middle"}
-        text={bank.id}
-        size={13}
-      />
-      <Text x={right} y={height - 14} anchor="end" text="time →" size={13} hue="gray" />
+      {[near, far].map((x) => (
+        <Arrow key={x} from={[x, TOP]} to={[x, height - 4]} width={1.5} />
+      ))}
+      <Text x={near} y={12} text={id} size={13} />
+      <Text x={far} y={12} text={bank.id} size={13} />
+      <Text x={left + 32} y={height - 14} text="time ↓" size={13} hue="gray" />
       <rect
-        x={left}
-        y={TOP - 8}
-        width={xAfter(timeout) - left}
-        height={16}
-        rx={5}
+        x={near - 12}
+        y={TOP}
+        width={12}
+        height={yAfter(timeout) - TOP}
+        rx={4}
         strokeWidth={1.5}
         style={{ fill: tint("orange", 0.35), stroke: color("orange") }}
       />
       <Text
-        x={left}
-        y={18}
-        anchor="start"
+        x={left + 30}
+        y={TOP + 14}
         text={
           isForChild
-            ? "patience"
-            : `timeout ${timeout < 1e6 ? `${Math.round(timeout / 1e3)} ms` : `${timeout / 1e6} s`}`
+            ? "waiting"
+            : `timeout\n${timeout < 1e6 ? `${Math.round(timeout / 1e3)} ms` : `${timeout / 1e6} s`}`
         }
+        size={13}
         hue="orange"
       />
       {attempts.map(({ sent, request, response }) => (
         <g key={request.message}>
-          {flight(request, [xOf(sent), TOP + 8], bottom, "blue")}
-          {response && flight(response, [xOf(request.ended!), bottom], TOP + 8, "green")}
+          {flight(request, [near, yOf(sent)], far, "blue")}
+          {response && flight(response, [far, yOf(request.ended!)], near, "green")}
         </g>
       ))}
-      {attempts.map((attempt) => {
+      {attempts.map((attempt, i) => {
         const { sent, request } = attempt;
         return (
           request.ended !== undefined && (
             <g key={request.message}>
               <Chip
-                x={xOf(sent + 0.35 * (request.ended - sent))}
-                y={TOP + 8 + 0.35 * (bottom - TOP - 8)}
+                x={near + 0.3 * (far - near)}
+                y={yOf(sent + 0.3 * (request.ended - sent))}
                 text={attempt.id === null ? "pay" : `#${attempt.id}`}
                 hue="blue"
                 size={13}
               />
-              <At x={xOf(request.ended)} y={bottom + 26}>
+              {/* Receipts are taller than the gap between two requests, so they alternate between two columns. */}
+              <At x={far + 28 + 51 * (i % 2)} y={yOf(request.ended)}>
                 <Result attempt={attempt} />
               </At>
             </g>
@@ -146,9 +152,16 @@ function Picture({
         );
       })}
       {answer?.ended && (
-        <Chip x={xOf(answer.ended)} y={16} text={answer.answer} hue="green" size={13} />
+        <Chip
+          x={near - 22}
+          y={yOf(answer.ended)}
+          anchor="end"
+          text={answer.answer}
+          hue="green"
+          size={13}
+        />
       )}
-      <Handle setting="set resend" at={(value) => [xAfter(value), TOP]} isBare />
+      <Handle setting="set resend" at={(value) => [near - 6, yAfter(value)]} isBare />
     </>
   );
 }

@@ -77,18 +77,16 @@ const PILE = 3;
 function Inbox({ emails, font }: { readonly emails: readonly number[]; readonly font: number }) {
   return (
     <>
-      <Text y={-0.7 * font} text="Carol’s inbox" size={font} />
-      <path
-        d={`M${-3.8 * font} ${-2.4 * font} v${font} h${7.6 * font} v${-font}`}
-        strokeWidth={3}
-        style={{ fill: "none", stroke: EDGE }}
-      />
+      <Panel x={-3.9 * font} y={-4.2 * font} width={7.8 * font} height={4.2 * font} hue="gray" />
+      <Panel x={-3.9 * font} y={-1.5 * font} width={7.8 * font} height={1.5 * font} hue="blue" />
+      <Text y={-0.75 * font} text="Carol’s inbox" size={font} />
+      {emails[0] === 0 && <Text y={-2.8 * font} text="empty" hue="gray" size={font} />}
       {emails.flatMap((count, i) =>
         Array.from({ length: Math.min(count, PILE) }, (_, n) => (
           <Envelope
             key={`${i} ${n}`}
             x={2.4 * font * (i - 1)}
-            y={-font * (2.3 + 1.55 * n)}
+            y={-font * (2.5 + 1.55 * n)}
             size={2.1 * font}
             hue={n > 0 ? "bad" : "blue"}
           />
@@ -105,6 +103,8 @@ function robotSays(adder: Adder, isAtomic: boolean): string {
   if (isFinished(adder)) return "All done!";
   if (adder.hasJustCrashed) return `Where was I? The\noffset says ${amount} is next.`;
   if (!adder.isHalfway) return `The ${amount} is next.`;
+  if (isAtomic && adder.emails[adder.offset]! > 1)
+    return "You got me! Email isn’t\nin my transaction.";
   return isAtomic
     ? `I emailed Carol, but\nthe ${amount} isn’t saved yet.`
     : `I saved the total,\nbut not the offset.`;

@@ -20,7 +20,7 @@ import { Crossing, isOverlapping } from "./parts/Crossing.tsx";
 import { Desk } from "./parts/Desk.tsx";
 import { Payee } from "./parts/Payee.tsx";
 import { Payer } from "./parts/Payer.tsx";
-import { IdLabel, Preview, TimeoutBar } from "./parts/Plan.tsx";
+import { IdLabel, Preview, Retries, TimeoutBar } from "./parts/Plan.tsx";
 import { Trip } from "./parts/Trip.tsx";
 
 const WIDE = { payer: 186, bank: 232, zoom: 1.55 };
@@ -36,8 +36,9 @@ const SLOW = 1_500_000;
 
 /** Returns the widths of the picture's parts. The bank is wider if one client's writes are the subject. */
 function layoutOf({ bank, customers }: Street, width: number): typeof WIDE {
-  if (width <= 500) return NARROW;
-  return bank.changes && customers.length === 1 ? { ...WIDE, bank: 296 } : WIDE;
+  const isAlone = customers.length === 1;
+  if (width <= 500) return isAlone && !bank.changes ? { ...NARROW, bank: 116 } : NARROW;
+  return bank.changes && isAlone ? { ...WIDE, bank: 296 } : WIDE;
 }
 
 /** Returns when a request reached the bank or was lost. One that is still in flight comes last. */
@@ -66,6 +67,10 @@ function isOvertaken({ request, result }: Attempt, all: readonly Attempt[]): boo
 const isAnsweredLate = ({ op, sent, response }: Attempt, all: readonly Attempt[]): boolean =>
   all.some((one) => one.op === op && one.sent > sent && one.sent < (response?.ended ?? Infinity));
 
+/** Returns what made the app send a request: a tap on “Pay,” or its own timeout. */
+const causeOf = (attempt: Attempt, all: readonly Attempt[]): string =>
+  all.find(({ op }) => op === attempt.op) === attempt ? `Tap ${attempt.op}` : "Retry";
+
 interface RowProps extends PictureProps<Street> {
   readonly customer: Customer;
   readonly band: number;
@@ -73,7 +78,7 @@ interface RowProps extends PictureProps<Street> {
 
 /** Draws one client and their link, centered on y = 0. */
 function Row({ customer, band, facts, width, time, messages, deciding }: RowProps) {
-  const { isCut, you, isPlanning } = useEnvironment();
+  const { isCut, you, isPlanning, isChallenge } = useEnvironment();
   const { bank, customers, isLab, outage } = facts;
   const layout = layoutOf(facts, width);
   const [left, right] = [layout.payer + 4, width - layout.bank - (width > 500 ? 16 : 10)];
@@ -105,11 +110,15 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
     !isLab &&
     one.request.fate === "flying" &&
     time - one.sent > SLOW * progressOf(one);
-  const shown = isLab ? known.slice(-room) : latest(known, room);
+  // With three clients in the final challenge, only first requests get a trip, and the retries are a row of envelopes.
+  const isBrief = isChallenge && customers.length > 2;
+  const shown = isBrief ? known.slice(0, 1) : isLab ? known.slice(-room) : latest(known, room);
   const pitch = Math.min(1.8 * TRIP * layout.zoom, (band - 8) / Math.max(1, shown.length));
   const zoom = Math.max(1, Math.min(layout.zoom, pitch / (TRIP + 6)));
   const isCrossing =
     customers.length === 1 &&
+    bank.ids !== null &&
+    !isChallenge &&
     !viewer &&
     (isOverlapping(shown) || (you === null && shown.some(isSlow)));
   const rows = isCrossing
@@ -173,18 +182,24 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
             isGhost={(one) => isOvertaken(one, customer.attempts)}
           />
         )}
+        {isBrief && (
+          <At x={left + 6} y={0.33 * band}>
+            <Retries customer={customer} width={right - left - 12} />
+          </At>
+        )}
         {rows.map((attempt, i) => (
           // In the lab, rows change too often to glide past each other's labels.
           <At
             key={
               isLab ? `${i} of ${rows.length}: ${attempt.request.message}` : attempt.request.message
             }
-            y={pitch * (i - (shown.length - 1) / 2)}
+            y={isBrief ? -0.13 * band : pitch * (i - (shown.length - 1) / 2)}
           >
             <Trip
               {...{ attempt, left, right, zoom, messages, viewer }}
               isSlow={isSlow(attempt)}
-              isLate={!viewer && isAnsweredLate(attempt, customer.attempts)}
+              cause={customer.isRetapped ? causeOf(attempt, known) : undefined}
+              isLate={!viewer && !isBrief && isAnsweredLate(attempt, customer.attempts)}
               hasRoom={width > 500 && pitch > 100}
               isGhost={width > 500 && !viewer && !isLab && isOvertaken(attempt, customer.attempts)}
             />

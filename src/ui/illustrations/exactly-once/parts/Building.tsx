@@ -7,7 +7,6 @@ import {
   Clickable,
   color,
   EDGE,
-  Emblem,
   Explained,
   Head,
   Mark,
@@ -303,9 +302,6 @@ export function Building({
           size={roof > 60 ? 22 : 15}
           weight={800}
         />
-      )}
-      {status === "crashed" && !isShut && !isForChild && (
-        <Emblem name="collision" x={0.8 * width} y={0.55 * roof} size={roof} />
       )}
       {isShut ? (
         <Mark kind="unknown" x={width / 2} y={height / 2} size={64} />

@@ -1,8 +1,8 @@
 import { color, SCENERY, tint } from "../../kit/index.ts";
 
-/** Draws a balance that started at 100, upward from the origin. Any loss beyond the intended 10 coins is red. */
-export function Coins({ count }: { readonly count: number }) {
-  return Array.from({ length: Math.max(10, count / 10) }, (_, i) => {
+/** Draws a balance that started at 100, upward from the origin. Coins that are `due` but missing are red. */
+export function Coins({ count, due = 90 }: { readonly count: number; readonly due?: number }) {
+  return Array.from({ length: Math.max(100, count, due) / 10 }, (_, i) => {
     const isThere = 10 * i < count;
     return (
       <rect
@@ -14,8 +14,8 @@ export function Coins({ count }: { readonly count: number }) {
         rx={5.5}
         strokeDasharray={isThere ? undefined : "3 3"}
         style={{
-          fill: i > 9 ? tint("good", 0.5) : isThere ? SCENERY.sun : "none",
-          stroke: color(isThere || i === 9 ? "brown" : "bad"),
+          fill: isThere ? (i > 9 ? tint("good", 0.5) : SCENERY.sun) : "none",
+          stroke: color(isThere || 10 * i >= due ? "brown" : "bad"),
         }}
       />
     );

@@ -41,19 +41,18 @@ export function isOverlapping(attempts: readonly Attempt[]): boolean {
 /** Returns the height of each attempt's send, arrival, and answer, and of an outage's ends. Only their order is to scale. */
 function levelsOf(attempts: readonly Attempt[], outage: Outage | null) {
   const levels = attempts.map(() => [0, 0, 0]);
-  const isPaused = outage?.status === "paused" && outage.until === null;
   const events = attempts.flatMap(({ sent, request, response }, i) =>
     [sent, request.ended, ...(response ? [response.ended] : [])].map((time, step) => ({
       i,
       step,
-      // Requests wait for a paused bank in order. Otherwise, the oldest is the slowest, so it will end last.
-      time: time ?? FUTURE + (isPaused ? i + 1 : attempts.length - i),
+      // The oldest request is the slowest, so it will end last.
+      time: time ?? FUTURE + attempts.length - i,
     })),
   );
   const ends = (outage ? [outage.from, outage.until] : []).map((time, step) => ({
     i: null,
     step,
-    time: time ?? (isPaused ? 2 * FUTURE : FUTURE),
+    time: time ?? FUTURE,
   }));
   const band: number[] = [];
   const last = { client: -Infinity, bank: -Infinity };
@@ -143,7 +142,6 @@ export function Crossing({
     );
   };
   const [top = 0, bottom = 0] = band.map(yOf);
-  const alarm = outage?.status === "paused" ? "warning" : "bad";
   return (
     <>
       {outage && (
@@ -154,14 +152,14 @@ export function Crossing({
             width={right - far + 4}
             height={bottom - top}
             rx={4}
-            style={{ fill: tint(alarm, 0.25) }}
+            style={{ fill: tint("bad", 0.25) }}
           />
           <Text
             x={(far + right + 4) / 2}
             y={(top + bottom) / 2}
             text={isForChild ? "asleep" : outage.status}
             size={size}
-            hue={alarm}
+            hue="bad"
             weight={800}
           />
         </>
@@ -179,8 +177,8 @@ export function Crossing({
         const name = isWide ? nameOf(attempt) : id === null ? "pay" : `#${id}`;
         return (
           <g key={request.message}>
-            {flight(request, [near, sent], [far, arrived], hue, isGhost(attempt))}
             {response && flight(response, [far, arrived + 6], [near, answered], "green")}
+            {flight(request, [near, sent], [far, arrived], hue, isGhost(attempt))}
             <Chip x={near - 2} y={sent} anchor="end" text={name} hue={hue} size={size} />
             {response?.fate === "arrived" && (
               <Chip

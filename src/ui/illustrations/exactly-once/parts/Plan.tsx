@@ -1,5 +1,5 @@
 /** The parts of the street that show the learner's plan in the final challenge. */
-import type { Street } from "../../../../protocols/exactly-once/street.ts";
+import type { Customer, Street } from "../../../../protocols/exactly-once/street.ts";
 import { At, Chip, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
 
 interface PlanProps {
@@ -31,9 +31,41 @@ export function TimeoutBar({ facts: { timeout, customers }, width }: PlanProps) 
   );
 }
 
+/** Draws a client's retries in a row that starts at the origin. The ones that the bank has handled are gray. */
+export function Retries({
+  customer,
+  width,
+}: {
+  readonly customer: Customer;
+  readonly width: number;
+}) {
+  const { attempts, tries } = customer;
+  if (tries < 2) return null;
+  const [label, size] = width > 200 ? [96, 28] : [68, 18];
+  const pitch = Math.min(size + 4, (width - label - size) / Math.max(1, attempts.length - 2));
+  return (
+    <>
+      <Text
+        anchor="start"
+        text={tries === 2 ? "1 retry" : `${tries - 1} retries`}
+        hue="orange"
+        size={width > 200 ? 17 : 13}
+      />
+      {attempts.slice(1).map(({ request, result }, i) => (
+        <Envelope
+          key={request.message}
+          x={label + size / 2 + pitch * i}
+          size={size}
+          hue={result ? "gray" : "orange"}
+        />
+      ))}
+    </>
+  );
+}
+
 /** Says where the bank saves each ID. */
 export function IdLabel({ facts: { bank }, width }: PlanProps) {
-  const onDisk = bank.isAtomic ? "with coins" : "after coins";
+  const onDisk = bank.isAtomic ? "atomic" : "separate";
   return (
     <Chip
       text={`IDs: ${bank.keepsIdsInMemory ? "in memory" : onDisk}`}

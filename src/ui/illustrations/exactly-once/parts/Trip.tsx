@@ -186,6 +186,8 @@ interface TripProps {
   readonly isLate?: boolean;
   /** Whether there is room for a note below the receipt. */
   readonly hasRoom?: boolean;
+  /** What made the app send this request. */
+  readonly cause?: string | undefined;
   /** The side that the learner plays, while they decide. */
   readonly viewer?: "client" | "bank" | undefined;
 }
@@ -202,6 +204,7 @@ export function Trip({
   isSlow = false,
   isLate,
   hasRoom,
+  cause,
 }: TripProps) {
   const { isForChild, isLab } = useEnvironment();
   const { request, response, retransmissions } = attempt;
@@ -211,11 +214,13 @@ export function Trip({
   const isBlind = viewer === "client" && response?.fate !== "arrived";
   const flight = { size: 21 * zoom, messages };
   const isLost = (leg: Leg): boolean => leg.fate === "lost" && !viewer;
-  const name = nameOf(attempt);
   const spellsOut = end - left > 8 * size && !isForChild;
-  const loss = spellsOut ? "response lost" : "reply lost";
-  const delay = end - left > 12 * size ? ", after the retry" : ", late";
-  const answer = response && (isLost(response) ? loss : response.answer + (isLate ? delay : ""));
+  const name = cause
+    ? `${cause}: ${spellsOut ? nameOf(attempt) : `#${attempt.id}`}`
+    : nameOf(attempt);
+  const lost = spellsOut ? "response" : isForChild ? "answer" : `“${response?.answer}”`;
+  const answer =
+    response && (isLost(response) ? `${lost} lost` : response.answer + (isLate ? " (slow)" : ""));
   const tone = response?.answer === "Refused" ? "warning" : "green";
   const hasCrash =
     (attempt.precedesCrash || attempt.result === "crashed") && !isLab && viewer !== "client";
