@@ -24,7 +24,7 @@ const NARROW = { font: 13, top: 66, button: 44, zoom: 0.8 };
 const MESSAGES = {
   first: { text: "Request", hue: "blue" },
   retry: { text: "Retry", hue: "orange" },
-  gift: { text: `Carol +${GIFT}`, hue: "green" },
+  gift: { text: `Bob +${GIFT}`, hue: "green" },
 } as const;
 /** This many messages can follow Bob's first request. */
 const MOST = 4;
@@ -122,6 +122,14 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         ))}
       </g>
+      {!isOpen && (
+        <Text
+          x={4 + column}
+          y={height - button / 2 - 9}
+          text={isSolved ? "You broke two!" : "Only one broke. Try another order."}
+          size={font}
+        />
+      )}
       {buttons.map(
         ({ label, next, isShown }, i) =>
           isShown && (

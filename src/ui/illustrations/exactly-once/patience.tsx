@@ -143,6 +143,12 @@ function Picture({
                 hue="blue"
                 size={13}
               />
+              <path
+                d={`M${far} ${yOf(request.ended)} h${28 + 51 * (i % 2)}`}
+                strokeWidth={2}
+                strokeDasharray="2 5"
+                style={{ stroke: color("gray") }}
+              />
               {/* Receipts are taller than the gap between two requests, so they alternate between two columns. */}
               <At x={far + 28 + 51 * (i % 2)} y={yOf(request.ended)}>
                 <Result attempt={attempt} />

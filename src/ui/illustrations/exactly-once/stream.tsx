@@ -77,10 +77,10 @@ const PILE = 3;
 function Inbox({ emails, font }: { readonly emails: readonly number[]; readonly font: number }) {
   return (
     <>
-      <Panel x={-3.9 * font} y={-4.2 * font} width={7.8 * font} height={4.2 * font} hue="gray" />
+      <Panel x={-3.9 * font} y={-5.1 * font} width={7.8 * font} height={5.1 * font} hue="gray" />
       <Panel x={-3.9 * font} y={-1.5 * font} width={7.8 * font} height={1.5 * font} hue="blue" />
       <Text y={-0.75 * font} text="Carol’s inbox" size={font} />
-      {emails[0] === 0 && <Text y={-2.8 * font} text="empty" hue="gray" size={font} />}
+      {emails[0] === 0 && <Text y={-3.3 * font} text="empty" hue="gray" size={font} />}
       {emails.flatMap((count, i) =>
         Array.from({ length: Math.min(count, PILE) }, (_, n) => (
           <Envelope
