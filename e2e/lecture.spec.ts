@@ -106,7 +106,7 @@ test("the steps in the teaching notes play in order to the end of the lesson", a
   await reader.waitForBeat("Alice saves Oslo, but Bob still ships her order to Rome.");
   await page.goto(`${page.url().replace("scene=1.1", "scene=5.4")}&caption.7.1=Look+at+n4`);
   // The URL changes before the lesson follows it, and a click in between would apply to the previous step.
-  await reader.waitForBeat("The fix is to repair a quorum before answering Bob.");
+  await reader.waitForBeat("The fix is to repair enough replicas before answering Bob.");
   await expect(page).toHaveURL(/\?scene=5\.4&present=1/);
   await page.keyboard.press("F5");
   // The teaching notes leave scene 6 as homework, so the presentation skips to scene 7.

@@ -62,3 +62,18 @@ test("the holiday rush’s picture has the round trip from the first replica to 
     { id: "n3", time: 300_000 },
   ]);
 });
+
+test("Alice still lives in Oslo after a rival write erases it", () => {
+  expect(figure("rival-store", "8-two-writes-1", 2)).toMatchObject({
+    facts: { home: "Oslo", copies: [{ city: "Lima" }, { city: "Lima" }, { city: "Lima" }] },
+  });
+});
+
+test("a slow clock can’t stamp a write earlier than the coordinator’s own copy", () => {
+  const script =
+    "set workload off; latency all 100ms; at 200ms client c1 write x Rome via n1; at 1s clock n3 -2s; at 1.6s client c2 write x Lima via n3";
+  expect(figureOf(play(scenario, script, 2), "timestamps")).toHaveProperty(
+    "facts.1.tag.counter",
+    300_001,
+  );
+});

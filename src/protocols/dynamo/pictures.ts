@@ -58,13 +58,15 @@ export interface Store {
   readonly copies: readonly Copy[];
   /** The latest requests, starting with a write if there has been one. */
   readonly rounds: readonly Round[];
-  /** The city that was written last, in real time. */
+  /** Where Alice lives: the city that was written last in real time, unless a rival wrote it. */
   readonly home: string;
   readonly sizes: { readonly n: number; readonly r: number; readonly w: number };
   /** Whether spares may count toward a quorum. */
   readonly isSloppy?: boolean;
   /** Set when a beat isn't about overlap, so that the picture doesn't point it out. */
   readonly isPlain?: boolean;
+  /** Set when Bob's write competes with Alice's, so that the picture compares the two write quorums. */
+  readonly isRace?: boolean;
   /** The round trip from the first replica to each of the others, if the learner plans around them. */
   readonly trips?: readonly { readonly id: NodeId; readonly time: Micros }[];
   /** Set in the lab, whose picture has every server and no street. */
@@ -118,12 +120,11 @@ function factsOf(rounds: Rounds, world: World, clients: readonly NodeId[]): Stor
   return { clients, copies: copiesIn(world), rounds, home, sizes: { n, r, w }, isSloppy };
 }
 
-function titleOf(rounds: Rounds, world: World, clients: readonly NodeId[]): string {
+function titleOf(world: World, clients: readonly NodeId[]): string {
   if (clients.includes("c3")) return "What does Carol read?";
-  if (!ruleOn(world.settings, STRICT_QUORUM)) return "Who has the new address?";
-  return rounds.some(({ client, isWrite }) => isWrite && client === "c2")
-    ? "Who hears “saved”?"
-    : "Where does the order go?";
+  return ruleOn(world.settings, STRICT_QUORUM)
+    ? "Where does the order go?"
+    : "Who has the new address?";
 }
 
 const storeWith =
@@ -131,7 +132,7 @@ const storeWith =
   (rounds: Rounds, world: World): Illustration<Store> => ({
     type: "illustration",
     name: "quorum/store",
-    title: titleOf(rounds, world, clients),
+    title: titleOf(world, clients),
     facts: factsOf(rounds, world, clients),
   });
 
@@ -195,6 +196,20 @@ const plainStore: typeof store = {
   },
 };
 
+const rivalStore: typeof store = {
+  ...store,
+  id: "rival-store",
+  figure(rounds, world): Illustration<Store> {
+    const picture = storeWith("c1", "c2")(rounds, world);
+    const home = rounds.find(({ isWrite }) => isWrite)?.city ?? FIRST_CITY;
+    return {
+      ...picture,
+      title: "Who hears “saved”?",
+      facts: { ...picture.facts, home, isRace: true },
+    };
+  },
+};
+
 const distantStore: typeof store = {
   ...store,
   id: "distant-store",
@@ -253,6 +268,7 @@ const timestamps = defineMetric<readonly Stamped[]>({
 export const pictures = [
   store,
   plainStore,
+  rivalStore,
   distantStore,
   storeWithCarol,
   writeBack,

@@ -22,6 +22,7 @@ import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { Pairs } from "./parts/Pairs.tsx";
 import { compare, Edges, Overlap, Quorums } from "./parts/Quorums.tsx";
+import { Spare } from "./parts/Spare.tsx";
 import { Street } from "./parts/Street.tsx";
 import { Trips } from "./parts/Trips.tsx";
 
@@ -32,7 +33,7 @@ interface ReplicaProps {
   readonly isHidden: boolean;
   /** Whether this replica has caught up since it answered the latest read. */
   readonly isRepaired: boolean;
-  /** The client whose request this replica coordinated most recently, if that's the latest request. */
+  /** The client whose request this replica coordinated most recently, if that's the latest request or part of a race. */
   readonly client: string | undefined;
 }
 
@@ -73,12 +74,12 @@ function Replica({
         {...(isHidden && { isDown: false })}
       >
         {isHidden && <Mark kind="unknown" size={28} />}
-        {!isHidden && city === null && (
-          <Text text={!isLab || isStandIn ? "spare" : "empty"} hue="gray" size={13} />
-        )}
+        {isStandIn && <Spare layout={layout} isEmpty={city === null} />}
+        {!isHidden && !isStandIn && city === null && <Text text="empty" hue="gray" size={13} />}
         {!isHidden && city !== null && (
           <>
-            <Postcard city={city} y={-17} size={card} />
+            {!isStandIn && <Postcard city={city} y={-17} size={card} />}
+            {isStandIn && layout.isWide && <Postcard city={city} y={-9} size={0.6 * card} />}
             <Text
               y={low - 28}
               text={city}
@@ -138,13 +139,11 @@ function Replica({
 
 /** Writes the quorum sizes beside the replicas, with the sum that decides whether they must overlap. */
 function Sizes({
-  facts: { sizes, rounds, lab, isSloppy = lab?.isSloppy },
+  facts: { sizes, rounds, lab, isRace, isSloppy = lab?.isSloppy },
   y,
-  isRace,
 }: {
   facts: Store;
   y: number;
-  isRace: boolean;
 }) {
   const { n } = sizes;
   // A request keeps the quorum size that it started with.
@@ -153,9 +152,9 @@ function Sizes({
   const readSize = !lab && last && !last.isWrite ? last.need : sizes.r;
   const [letter, r] = isRace ? ["W", w] : ["R", readSize];
   // A request without a quorum has nothing to overlap with.
-  const isPartial = !lab && rounds.some(({ stage }) => stage === "failed");
-  const promise = isPartial ? "" : "quorums overlap";
-  const sign = r + w > n ? ">" : r + w === n ? "=" : "<";
+  const isPartial = !lab && !isRace && rounds.some(({ stage }) => stage === "failed");
+  const promise = isPartial ? "" : isRace ? "W is a majority" : "quorums overlap";
+  const sign = r + w > n ? ">" : "≤";
   return (
     <At x={66} y={y}>
       <Text y={-24} text={`${letter} + W ${sign} N`} size={17} />
@@ -163,7 +162,7 @@ function Sizes({
         y={4}
         text={`${r} + ${w} ${sign} ${n}`}
         size={19}
-        hue={r + w > n ? (isSloppy || (isPartial && !isRace) ? "gray" : "good") : "warning"}
+        hue={r + w > n ? (isSloppy || isPartial ? "gray" : "good") : "warning"}
       />
       <Text
         y={31}
@@ -194,19 +193,19 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
   const layout = layOut(facts, width, height, you !== null);
   const { street, top, tall, rows, isWide, right } = layout;
   const known = facts.rounds.filter(({ coordinator }) => (deciding ?? coordinator) === coordinator);
-  // The requests in the middle are the first to go, unless they're reads that disagree about a partial write.
-  const firstToGo = !layout.isLab && known[0]?.stage === "failed" ? 0 : 1;
+  // The requests in the middle are the first to go, unless the first one is a partial write or an old address.
+  const firstToGo =
+    !layout.isLab && (known[0]?.stage === "failed" || known[0]?.city !== facts.home) ? 0 : 1;
   const rounds = known.length > rows ? known.toSpliced(firstToGo, known.length - rows) : known;
   // The lab compares the last successful write with the latest read that has its quorum.
   const lastRead = rounds.findLastIndex(({ isWrite, stage }) => !isWrite && stage === "done");
   const compared = layout.isLab
     ? rounds.filter(({ isWrite, stage }, i) => (isWrite ? stage === "done" : i === lastRead))
     : rounds;
-  // Two writes are compared only when two runs are stacked, which is how the lesson teaches W > N/2.
+  // Two writes are compared only in a race, which is how the lesson teaches W > N/2.
   const hasTwoWrites =
     !layout.isLab && rounds.length === 2 && rounds.every(({ isWrite }) => isWrite);
-  const isRace = hasTwoWrites && layout.person === 0;
-  const isQuiet = facts.isPlain || (hasTwoWrites && !isRace);
+  const isQuiet = facts.isPlain || (hasTwoWrites && !facts.isRace);
   const { shared, verdict } = compare(isQuiet ? [] : compared, facts, layout);
   const last = known.at(-1);
   const { n, r, w } = facts.sizes;
@@ -251,14 +250,15 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
             copy.city === last.city
           }
           client={
-            last?.coordinator === copy.id && !isRace && nodeOf(copy.id)?.status !== "crashed"
-              ? last.client
+            isUp(copy.id)
+              ? known.slice(facts.isRace ? 0 : -1).findLast((one) => one.coordinator === copy.id)
+                  ?.client
               : undefined
           }
         />
       ))}
       {isPlanning && <Trips facts={facts} layout={layout} />}
-      <Quorums rounds={rounds} layout={layout} isRace={isRace} />
+      <Quorums rounds={rounds} layout={layout} />
       <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
       {hasPairs && (
         <At x={width - 10} y={4}>
@@ -266,7 +266,7 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
         </At>
       )}
       {isWide && !isForChild && deciding === null && !isQuiet && (
-        <Sizes facts={facts} y={top + tall / 2} isRace={isRace} />
+        <Sizes facts={facts} y={top + tall / 2} />
       )}
       {verdict && (
         <Chip

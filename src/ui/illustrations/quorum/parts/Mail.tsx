@@ -54,7 +54,7 @@ function Token({
 }
 
 export function Mail({
-  facts: { copies, clients, rounds },
+  facts: { copies, clients, rounds, isRace },
   layout,
   messages,
   isDeciding,
@@ -153,20 +153,29 @@ export function Mail({
   const far = ids.filter((id) => id !== ids[0] && isCut(ids[0]!, id) && isUp(id));
   const [first, final] = [far[0] ?? "", far.at(-1) ?? ""];
   const fence = layout.xOf(first) - layout.step / 2;
-  const isStacked = layout.person === 0;
   const hasFence =
     !layout.isLab &&
-    (pairs.length > 3 || (isStacked && far.length > 1)) &&
+    (pairs.length > 3 || isRace === true) &&
     far.length > 0 &&
     layout.columnOf(final) - layout.columnOf(first) === far.length - 1;
-  const sign: Point = [fence, isStacked ? 15 : Math.max(70, layout.top - 36)];
+  const sign: Point = [fence, Math.max(70, layout.top - 36)];
   // An answer that stayed in the picture would cover the fence's label or a cut.
   const mail = [...flying, ...(pairs.length > 0 ? [] : answers)].map((message) => {
     const route = routeOf(message.from, message.to, layout);
     const isShort = Math.abs(spanOf([message.from, message.to])) === 1;
+    // A read request gets an arch of its own, because a slow write can be coming the other way.
+    const isRaised =
+      message.label.startsWith("read") &&
+      isInternal(message) &&
+      !isShort &&
+      layout.person > 0 &&
+      ids.length === 3 &&
+      clients.length === 2 &&
+      pairs.length === 0;
+    const lift = isRaised ? (layout.isWide ? 1.6 : 1.35) : 1;
     // A child's postcard flies over the animals' heads.
     const bend =
-      isForChild && isShort && isInternal(message) ? Math.sign(route.bend) * 24 : route.bend;
+      isForChild && isShort && isInternal(message) ? Math.sign(route.bend) * 24 : lift * route.bend;
     if (isCut(message.from, message.to) && !isDeciding) {
       // The network drops a message halfway along a cut link.
       const toCut = Math.min(1, 2 * message.progress);

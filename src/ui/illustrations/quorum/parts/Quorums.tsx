@@ -40,12 +40,11 @@ export function compare(
   if (!last.isWrite && (write.stage === "failed" || last.stage === "failed")) return { shared: [] };
   if (
     !isLab &&
-    write.stage === "done" &&
     !last.isWrite &&
-    write.city === home &&
-    copies.every(({ city }) => city !== write.city)
+    rounds.some(({ isWrite, stage, city }) => isWrite && stage === "done" && city === home) &&
+    copies.every(({ city }) => city !== home)
   )
-    return { shared: [], verdict: { text: `${write.city}\nerased`, hue: "bad" } };
+    return { shared: [], verdict: { text: `${home}\nerased`, hue: "bad" } };
   const shared = Object.keys(write.heard)
     .filter((id) => id in last.heard)
     .toSorted();
@@ -62,8 +61,8 @@ export function compare(
   }
   if (!isLab && last.isWrite && last.stage === "done" && write.stage !== "open")
     return write.stage === "done"
-      ? { shared, verdict: { text: "Conflict", hue: "bad" } }
-      : { shared, verdict: { text: "One\nwinner", hue: "good" } };
+      ? { shared, verdict: { text: "Both\n“saved”", hue: "bad" } }
+      : { shared, verdict: { text: "One\n“saved”", hue: "good" } };
   if (write.stage !== "done" || last.stage !== "done") return { shared };
   return !last.isWrite && last.city === write.city
     ? { shared, verdict: { text: "Caught\nup", hue: "gray" } }
@@ -130,11 +129,9 @@ interface TrayProps {
   readonly layout: Layout;
   /** Whether a later request is the focus, so this one leaves out its details. */
   readonly isPast: boolean;
-  /** Whether two writes compete, so that what matters is the answer to each client. */
-  readonly isRace: boolean;
 }
 
-function Tray({ round, layout, isPast, isRace }: TrayProps) {
+function Tray({ round, layout, isPast }: TrayProps) {
   const { ids, left, right, step, row, body, isWide, xOf, columnOf } = layout;
   const { client, isWrite, need, heard, stamps, kept, stage, city } = round;
   const { isForChild } = useEnvironment();
@@ -203,13 +200,6 @@ function Tray({ round, layout, isPast, isRace }: TrayProps) {
         <At key={id} x={xOf(id)}>
           {kept?.[id] ? (
             <Chip text={`kept ${kept[id]}`} hue={hueOf(kept[id])} size={13} />
-          ) : isWrite && isRace && id === round.coordinator && stage !== "open" ? (
-            <Chip
-              text={stage === "done" ? "“Saved”" : "Timeout"}
-              hue={stage === "done" ? "good" : "gray"}
-              look="solid"
-              size={13}
-            />
           ) : isWrite ? (
             <Mark kind="check" size={row - 9} />
           ) : body > 80 ? (
@@ -237,13 +227,12 @@ function Tray({ round, layout, isPast, isRace }: TrayProps) {
   );
 }
 
-export function Quorums({ rounds, layout, isRace }: QuorumsProps & Pick<TrayProps, "isRace">) {
+export function Quorums({ rounds, layout }: QuorumsProps) {
   const { trays, row } = layout;
   return rounds.map((round, i) => (
     <At key={`${round.client} ${round.op}`} y={trays + (i + 0.5) * row}>
       <Tray
         isPast={i < rounds.length - 1 && round.stage !== "open"}
-        isRace={isRace}
         round={round}
         layout={layout}
       />

@@ -45,10 +45,13 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
     !isWrite && stage === "done" && isOver && !isDeciding ? city : [],
   );
   // Lima stays off the road until the story goes there.
-  const cities = you !== null || [home, ...sent].includes("Lima") ? CITIES : CITIES.slice(0, 2);
+  const cities =
+    you !== null || rounds.some(({ city }) => city === "Lima") ? CITIES : CITIES.slice(0, 2);
   const isWide = width > 500;
   const ground = height - ROAD;
-  const size = isWide ? 80 : 50;
+  // A third request takes some of the sky, so the cities shrink to stay under it.
+  const hasRoom = isWide && rounds.length < 3;
+  const size = hasRoom ? 80 : isWide ? 62 : 46;
   const depot = isWide ? 70 : 0;
   const xOf = (city: string): number =>
     depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / cities.length;
@@ -56,9 +59,9 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
   return (
     <>
       <At y={ground}>
-        <Countryside width={width} sky={isWide && facts.rounds.length < 3 ? 96 : ground} />
+        <Countryside width={width} sky={hasRoom ? 96 : ground} />
         {isWide && (
-          <At x={44}>
+          <At x={44} scale={size / 80}>
             <Warehouse />
           </At>
         )}
@@ -95,7 +98,10 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
             {sent.includes(city) && city !== home && (
               <At x={0.78 * size} y={-0.24 * size}>
                 <Emblem name="smiling-cat-with-heart-eyes" size={0.58 * size} />
-                {isWide && city === latest && <Bubble x={24} y={-10} side="right" text="For me?" />}
+                {/* Lima is at the end of the road, with no room for a bubble. */}
+                {isWide && city === latest && city !== "Lima" && (
+                  <Bubble x={24} y={-10} side="right" text="For me?" />
+                )}
               </At>
             )}
             {sent.includes(city) && (
@@ -108,7 +114,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
         );
       })}
       {isWide && (
-        <At x={latest === undefined ? 50 : xOf(latest) - 108} y={ground - 8}>
+        <At x={latest === undefined ? 50 : xOf(latest) - size - 28} y={ground - 8}>
           <g transform="scale(-1 1)">
             <Emblem name="delivery-truck" size={54} />
           </g>

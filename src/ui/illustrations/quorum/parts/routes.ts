@@ -26,9 +26,8 @@ export function routeOf(
 }
 
 /** Returns the path of a message that runs into the partition whose label is at (x, y). */
-export function routeToFence(sender: string, [x, y]: Point, { xOf, top, person }: Layout) {
+export function routeToFence(sender: string, [x, y]: Point, { xOf, top }: Layout) {
   const from: Point = [xOf(sender), top];
   const to: Point = [x + Math.sign(from[0] - x) * LABEL_CLEARANCE, y];
-  // A stacked run has no room for a high arch.
-  return { from, to, bend: (person > 0 ? 0.3 : 0.04) * (to[0] - from[0]) };
+  return { from, to, bend: 0.3 * (to[0] - from[0]) };
 }
