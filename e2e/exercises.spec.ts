@@ -1,12 +1,10 @@
 /** Tests the “Your turn” exercises in lessons. */
-import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
-import { formatLessonFile } from "../src/course/lessons/source.ts";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { parseScriptTime } from "../src/ui/store/scripts.ts";
-import { linkTo } from "./pages/custom-link.ts";
 import { dragWithMouse } from "./pages/drag.ts";
 import { measureDrawing } from "./pages/drawing.ts";
+import { capOnCanvas, editedLesson } from "./pages/edited-lesson.ts";
 import { Lab } from "./pages/lab.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
@@ -60,14 +58,14 @@ test("a wrong solution is rejected with a hint, and the right one is then solved
 
   // Crashing c1 during its write meets the goal, because c1 never gets a response.
   await lab.goTo(1.05);
-  await lab.node("c1").click();
+  await page.evaluate(() => window.netsplit.do("crash c1"));
   await expect(reader.caption).toHaveText("Crashing the client doesn’t count. Crash a replica.");
   await expect(reader.text).not.toContainText("Availability only covers");
 
   await reader.button("Rewind").click();
   await expect(reader.button("Play")).toBeVisible();
-  await lab.node("n1").click();
-  await expect(lab.node("n1")).toHaveAccessibleName(/down/);
+  await lab.button("A: crash").click();
+  await expect(lab.button("A: crash")).toBeHidden();
   await lab.goTo(60);
   await expect(reader.caption).toHaveText("Solved!");
   await expect(reader.text).toContainText("Availability only covers");
@@ -95,7 +93,7 @@ test("after a failure, another move starts the next attempt by itself", async ({
     await reader.attempt([moves], 60e6);
     await expect(reader.button("Rewind")).toBeVisible();
   };
-  await page.goto("./#/cap?scene=1.exercise");
+  await page.goto(`./${capOnCanvas()}?scene=1.exercise`);
   await failWith("crash n3");
   await lab.node("n1").click();
   await expect(reader.caption).toHaveText("Solved!", { timeout: 60_000 });
@@ -116,7 +114,7 @@ test("Rewind takes back a wrong move, even if the exercise's script acted after 
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/cap?scene=1.3");
+  await page.goto(`./${capOnCanvas()}?scene=1.3`);
   await reader.button("Your turn").click();
   await expect(reader.button("Play")).toBeVisible();
   // The first move comes before Alice's write, which is in the script. The second comes after it.
@@ -277,15 +275,6 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
 const lockLeaseOnCanvas = () =>
   editedLesson("lock-lease", /`show (stopwatches|delays)`/g, "`show stage`");
 
-/** Returns a link to a copy of a lesson in which every match of a pattern is replaced. */
-function editedLesson(lesson: string, pattern: RegExp, replacement: string): string {
-  const folder = `src/lessons/${lesson}`;
-  const paths = ["lesson.md", ...readdirSync(`${folder}/runs`).map((name) => `runs/${name}`)];
-  const read = (path: string): string =>
-    readFileSync(`${folder}/${path}`, "utf8").replaceAll(pattern, replacement);
-  return linkTo(formatLessonFile(new Map(paths.map((path) => [path, read(path)]))));
-}
-
 test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
   page,
 }) => {
@@ -349,7 +338,7 @@ test("an exercise marks what can be clicked, and its menu offers only its own mo
   const lab = new Lab(page);
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/cap?scene=1.exercise");
+  await page.goto(`./${capOnCanvas()}?scene=1.exercise`);
   await expect(reader.text).toContainText(
     await reader.named(scenesOf("cap").scenes[0]!.turn!.title),
   );
@@ -413,7 +402,7 @@ test("sent requests are marked, and a learner who has made a move can skip to th
 test("a link that the scene left out appears once an attempt uses it", async ({ page }) => {
   const lab = new Lab(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/cap?scene=1.exercise");
+  await page.goto(`./${capOnCanvas()}?scene=1.exercise`);
   await expect(page.getByRole("group", { name: "Tools" })).toBeVisible();
   await expect(lab.link("n3", "c2")).toHaveCount(0);
   await page.evaluate((script) => window.netsplit.do(script), "client c2 read x via n3");

@@ -250,7 +250,7 @@ test("an exercise's run starts by itself after the learner's move", async ({ pag
   await expect(reader.text.getByRole("heading", { level: 2 })).toHaveText(
     cap.scenes[0]!.turn!.title,
   );
-  await new Lab(page).node("n1").click();
+  await new Lab(page).button("A: crash").click();
   await expect(reader.caption).toHaveText("Solved!", { timeout: 60_000 });
 });
 

@@ -68,6 +68,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "caching/gap": ["5.5", ["When the refill starts", "130 ms early"], "Test this start"],
   "caching/race": ["3.5", ["When the set arrives", "65 ms"]],
+  "cap/proof": ["2.4", "E: say Park", "E: wait", "A: refuse"],
   "causal-broadcast/shuffle": ["4.4", ["Tacos?", "#1"], ["Or sushi?", "#2"], ["Hungry!", "#3"]],
   "chain-replication/sizing": ["6.3", ["Replicas", "n = 4"]],
   "circuit-breaker/bulkhead": ["4.3", ["The bulkhead", "4 workers"]],

@@ -111,13 +111,13 @@ describe.each(installedOtherBrowsers())("$name", ({ name, path }) => {
       // Playing cancels the exercise's countdown, so the test doesn't depend on the machine's speed.
       await tab.run(() => window.netsplit.play());
       await tab.goTo(1);
-      await tab.click(node("c1"));
+      await tab.run(() => window.netsplit.do("crash c1"));
       await expect.poll(() => tab.text(CAPTION)).toContain("Crashing the client doesn’t count.");
       await tab.click("main button", "Rewind");
       await expect.poll(() => statusOf("c1")).toBe("up");
       await tab.run(() => window.netsplit.play());
       await tab.goTo(1);
-      await tab.click(node("n1"));
+      await tab.click('[aria-label="A: crash"]');
       await expect.poll(() => statusOf("n1")).toBe("crashed");
       await tab.goTo(60);
       await expect.poll(() => tab.text(CAPTION)).toContain("Solved!");

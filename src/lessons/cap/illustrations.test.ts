@@ -45,7 +45,7 @@ test("the lab's picture follows Alice to another replica, and has no room for ni
 test("the town has the slow link, each client's wait, and the replica that took each write", () => {
   expect(figureOf(play(scenario, "7-no-partition.txt", 3), "town")).toMatchObject({
     facts: {
-      hasSlowLink: true,
+      distant: ["n5"],
       waits: { c1: expect.stringMatching(/^0\.2/), c2: expect.stringMatching(/^0\.2/) },
       copies: Array.from({ length: 5 }, () => ({ by: "n1" })),
     },
@@ -59,6 +59,33 @@ test("the final challenge's picture follows a read that is forwarded twice", () 
     ["n5", "n2"],
     ["n2", "n1"],
   ]);
+});
+
+test("only D is in both Alice's majority and Bob's", () => {
+  const run = play(scenario, "8-a-majority-first.txt", 2.5);
+  expect(figureOf(run, "majority")).toMatchObject({
+    facts: {
+      counts: {
+        c1: { heard: expect.arrayContaining(["n1", "n3", "n4"]) },
+        c2: { heard: expect.arrayContaining(["n2", "n4", "n5"]) },
+      },
+    },
+  });
+});
+
+test("the race times both arrivals at E from Alice's write", () => {
+  expect(figureOf(play(scenario, "8-toy-ap.txt", 2.6), "distances")).toMatchObject({
+    facts: { wasStale: true, race: { write: 203, read: 111 }, lead: -92 },
+  });
+});
+
+test("CP mode gives up availability, and AP mode gives up consistency", () => {
+  expect(figureOf(play(scenario, "3-same-script.txt", 2.8), "town")).toMatchObject({
+    facts: { wasStale: false, wasRefused: true },
+  });
+  expect(figureOf(play(scenario, "3-same-script-ap.txt", 2.8), "town")).toMatchObject({
+    facts: { wasStale: true, wasRefused: false },
+  });
 });
 
 test("only the first scene's town is an introduction", () => {

@@ -41,7 +41,6 @@ import type { StoreTimes } from "../../protocols/replicated-store/state.ts";
 import * as view from "../../protocols/replicated-store/view.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules, splitText } from "./text.ts";
-import { meeting } from "../../protocols/replicated-store/close-ups.ts";
 import { pictures } from "../../protocols/replicated-store/pictures.ts";
 import { lab } from "./lab.ts";
 
@@ -201,7 +200,6 @@ function variantOf({ servers = "5", delay = "120ms" }: Choices) {
         })),
       ),
       staleReads,
-      meeting,
       ...pictures,
     ],
   };

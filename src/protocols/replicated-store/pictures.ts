@@ -2,8 +2,10 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   meanDelay,
+  MILLISECOND,
   nodeSelectors,
   SECOND,
   type Illustration,
@@ -13,7 +15,7 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
-import { clients, meeting, type Meeting } from "./close-ups.ts";
+import { clients, meeting, type Meeting } from "./meeting.ts";
 import type { Mode, StoreMessage } from "./messages.ts";
 import { settingsOf, type ReplicaContext } from "./state.ts";
 import type { logEvents } from "./text.ts";
@@ -50,8 +52,8 @@ export interface Majorities {
 
 export interface Town extends Majorities, Omit<Meeting, "results"> {
   readonly mode: Mode;
-  /** Whether messages take at least a second from Alice's replica to Bob's. */
-  readonly hasSlowLink: boolean;
+  /** The replicas that take at least a second to get a message from Alice's replica. */
+  readonly distant: readonly NodeId[];
   /** Whether this is the first scene, which comes before the lesson names any mode. */
   readonly isIntroduction?: boolean;
 }
@@ -114,17 +116,26 @@ const majorities = defineMetric<Counts>({
   }),
 });
 
+/** Returns the part of a metric that keeps the states of two others. */
+function combine<A, B>(
+  first: Pick<VisualMetric<A>, "start" | "observe">,
+  second: Pick<VisualMetric<B>, "start" | "observe">,
+): Pick<VisualMetric<readonly [A, B]>, "start" | "observe"> {
+  return {
+    start: (world) => [first.start(world), second.start(world)],
+    observe(state, ...step) {
+      const next = [first.observe(state[0], ...step), second.observe(state[1], ...step)] as const;
+      return next.every((part, i) => part === state[i]) ? state : next;
+    },
+  };
+}
+
+type TownState = readonly [Meeting, Counts];
+
 /** Combines the clients' plans with their counts. */
-const town: VisualMetric<readonly [Meeting, Counts]> = {
+const town: VisualMetric<TownState> = {
   id: "town",
-  start: (world) => [meeting.start(world), majorities.start(world)],
-  observe(state, ...step) {
-    const next = [
-      meeting.observe(state[0], ...step),
-      majorities.observe(state[1], ...step),
-    ] as const;
-    return next.every((part, i) => part === state[i]) ? state : next;
-  },
+  ...combine(meeting, majorities),
   read: () => [],
   figure: ([{ places, waits, wasStale, wasRefused }, counts], world): Illustration<Town> => ({
     type: "illustration",
@@ -132,7 +143,10 @@ const town: VisualMetric<readonly [Meeting, Counts]> = {
     title: "Do c1 and c2 agree?",
     facts: {
       ...{ places, waits, wasStale, wasRefused, counts },
-      hasSlowLink: meanDelay(world, "n1", replicas.names(world).at(-1)!) >= SECOND,
+      distant: replicas
+        .names(world)
+        .slice(1)
+        .filter((id) => meanDelay(world, "n1", id) >= SECOND),
       copies: copiesIn(world),
       mode: settingsOf(world.settings).mode,
     },
@@ -180,13 +194,9 @@ const route = defineMetric<Wires["route"]>({
 });
 
 /** Draws the town's links one by one, for scene 2's exercise and the final challenge. */
-const wires: VisualMetric<readonly [readonly [Meeting, Counts], Wires["route"]]> = {
+const wires: VisualMetric<readonly [TownState, Wires["route"]]> = {
   id: "wires",
-  start: (world) => [town.start(world), route.start(world)],
-  observe(state, ...step) {
-    const next = [town.observe(state[0], ...step), route.observe(state[1], ...step)] as const;
-    return next.every((part, i) => part === state[i]) ? state : next;
-  },
+  ...combine(town, route),
   read: () => [],
   figure([state, hops], world): Illustration<Wires> {
     const figure = town.figure!(state, world) as Illustration<Town>;
@@ -194,29 +204,58 @@ const wires: VisualMetric<readonly [readonly [Meeting, Counts], Wires["route"]]>
   },
 };
 
+/** When Alice's latest write and Bob's read reached his replica in AP mode, in whole ms since she sent the write. */
+export interface Race {
+  readonly began: Micros;
+  readonly write: number | null;
+  readonly read: number | null;
+}
+
+const finish =
+  (runner: "write" | "read") =>
+  (state: Race, _: unknown, { node, time }: { node: NodeId; time: Micros }, world: World): Race =>
+    state[runner] === null && node === replicas.names(world).at(-1)
+      ? { ...state, [runner]: Math.round((time - state.began) / MILLISECOND) }
+      : state;
+
+const race = defineMetric<Race>({
+  id: "race",
+  start: () => ({ began: 0, write: null, read: null }),
+  on: {
+    call: (state, { node, time }) =>
+      node === "c1" ? { began: time, write: null, read: null } : state,
+    deliver: { Replicate: finish("write"), Read: finish("read") },
+  },
+  read: () => [],
+});
+
 export interface Distances extends Town {
   /** How each client's latest request went, such as “took 0.6 s.” */
   readonly results: Readonly<Record<NodeId, string | undefined>>;
   /** The mean latency between Bob's replica and each of its peers, starting with Bob. */
   readonly roads: readonly { readonly peer: NodeId; readonly latency: Micros }[];
+  readonly race: Race;
+  /** How many ms before the read the write arrived, or null until both have. */
+  readonly lead: number | null;
 }
 
-const distances: typeof town = {
-  ...town,
+const distances: VisualMetric<readonly [TownState, Race]> = {
   id: "distances",
-  figure(state, world): Illustration<Distances> {
+  ...combine(town, race),
+  read: () => [],
+  figure([state, times], world): Illustration<Distances> {
     const { facts } = town.figure!(state, world) as Illustration<Town>;
     const all = replicas.all(world);
     const roads = [world.node("c2"), ...all.slice(0, -1)].map(({ spec }) => ({
       peer: spec.id,
       latency: meanDelay(world, all.at(-1)!.spec.id, spec.id),
     }));
-    const { c1, c2 } = state[0].results;
+    const lead = times.read === null || times.write === null ? null : times.read - times.write;
     return {
       type: "illustration",
       name: "cap/distances",
       title: "How far apart are the replicas?",
-      facts: { ...facts, roads, results: { c1: c1?.stamp, c2: c2?.stamp } },
+      facts: { ...facts, roads, results: state[0].results, race: times, lead },
     };
   },
 };
@@ -256,27 +295,18 @@ const proof = figureMetric("proof", (world): Illustration<Proof> => {
   return {
     type: "illustration",
     name: "cap/proof",
-    title: "The proof: try every answer",
+    title: "The proof: try every option",
     facts,
   };
 });
 
-const guarantees = figureMetric("guarantees", (): Illustration<null> => ({
-  type: "illustration",
-  name: "cap/guarantees",
-  title: "The CAP theorem",
-  facts: null,
-}));
-
-const base = figureMetric("base", (): Illustration<null> => ({
-  type: "illustration",
-  name: "cap/base",
-  title: "What just happened spells BASE",
-  facts: null,
-}));
+const guarantees = fixedPicture("guarantees", { name: "cap/guarantees", title: "The CAP theorem" });
+const base = fixedPicture("base", { name: "cap/base", title: "What just happened spells BASE" });
+const pacelc = fixedPicture("pacelc", { name: "cap/pacelc", title: "Two choices spell PACELC" });
 
 export const pictures = [
   base,
+  pacelc,
   town,
   introduction,
   wires,

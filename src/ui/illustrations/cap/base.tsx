@@ -25,14 +25,16 @@ const MOMENTS = [
   { letters: "E", name: "Eventually consistent", meaning: "The copies converge.", hers: "Lake" },
 ];
 
-function Picture({ width, height }: PictureProps<null>) {
-  const isWide = width > 500;
+function Picture(frame: PictureProps<null>) {
+  const isWide = frame.width > 500;
+  const margin = isWide ? 10 : 4;
+  const [width, height] = [frame.width - 2 * margin, frame.height - 2 * margin];
   const [half, size] = [height / 6 - 4, isWide ? 19 : 13];
   const body = isWide ? { width: 110, height: 84 } : { width: 78, height: 60 };
   const [near, far] = [0.54 * width, 0.875 * width];
   const middle = (near + far) / 2;
   return (
-    <>
+    <At x={margin} y={margin}>
       {MOMENTS.map(({ letters, name, meaning, hers }, i) => (
         <At key={letters} y={(height * (i + 0.5)) / 3}>
           <Panel
@@ -77,8 +79,8 @@ function Picture({ width, height }: PictureProps<null>) {
           {isWide && <Person id="c1" x={near - 98} y={8} size={76} mood="happy" />}
         </At>
       ))}
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
-    </>
+      <ExampleTag x={isWide ? 70 : 58} y={height / 6 - 0.6 * half} anchor="start" size={13} />
+    </At>
   );
 }
 

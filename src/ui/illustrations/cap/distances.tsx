@@ -1,7 +1,8 @@
-/** Latency as distance: the whole cluster stretches in a pair of runs, and each road from Bob's replica in a single run. */
+/** Latency as distance: a cluster that stretches, the race to Bob's replica in AP mode, and each road from that replica. */
 import type { Copy, Count, Distances } from "../../../protocols/replicated-store/pictures.ts";
 import {
   along,
+  Arrow,
   At,
   Chip,
   color,
@@ -9,6 +10,7 @@ import {
   Explained,
   FAINT,
   Handle,
+  Head,
   hueOf,
   Machine,
   Mark,
@@ -70,17 +72,146 @@ function Result({ id, facts, size }: { id: string; facts: Distances; size: numbe
 const moodOf = (result = "waiting") =>
   result === "waiting" ? "neutral" : result.startsWith("took") ? "happy" : "sad";
 
+function Client({ id, facts, isWide }: { id: string; facts: Distances; isWide: boolean }) {
+  const size = isWide ? 64 : 40;
+  return (
+    <>
+      <Person id={id} size={size} mood={moodOf(facts.results[id])} />
+      <Text y={size / 2 + 9} text={id} size={13} />
+      <At y={size / 2 + 32}>
+        <Result id={id} facts={facts} size={isWide ? 16 : 13} />
+      </At>
+    </>
+  );
+}
+
+/** The length of the race's timeline, in ms. */
+const RACE_LENGTH = 240;
+
+function describeLead(value: string, lead: number, isForChild = false): string {
+  if (lead === 0) return "A photo finish!";
+  const result = `${value} ${lead > 0 ? "won" : "lost"}`;
+  return isForChild ? `${result} the race!` : `${result} by ${Math.abs(lead)} ms`;
+}
+
+/** Draws the two clients' replicas above a timeline of when the write and the read reach Bob's. */
+function Race({ facts, width, height, time, messages }: Props) {
+  const { isForChild } = useEnvironment();
+  const { copies, race, lead } = facts;
+  const isWide = width > 500;
+  const [left, reach, size, icon] = isWide ? [128, 86, 16, 30] : [76, 50, 13, 22];
+  const [hers, his] = [copies[0]!, copies.at(-1)!];
+  const places: Readonly<Record<string, Point>> = {
+    c1: [left - reach, 0.27 * height],
+    [hers.id]: [left, 45],
+    [his.id]: [width - left, 45],
+    c2: [width - left + reach, 0.27 * height],
+  };
+  const [start, axis] = [left - 14, height - (isWide ? 46 : 40)];
+  const xOf = (ms: number) => start + (width - 2 * start) * Math.min(1, ms / RACE_LENGTH);
+  // The write that stored the first value happened before the story began.
+  const hasBegun = hers.version > 1;
+  const value = hers.values[0] ?? "";
+  const [write, read] = hasBegun ? [race.write, race.read] : [null, null];
+  const front = xOf(write ?? (time - race.began) / 1000);
+  const hue = lead !== null && lead < 0 ? "bad" : "good";
+  return (
+    <>
+      <path d={`M${left} 45 H${width - left}`} strokeWidth={2} style={{ stroke: FAINT }} />
+      {messages
+        .filter(({ fate, from, to }) => fate === "flying" && from in places && to in places)
+        .filter(({ label }) => !/^ack/i.test(label))
+        .map((message) => {
+          const [x, y] = along(places[message.from]!, places[message.to]!, message.progress);
+          return (
+            <At key={message.id} x={x} y={y}>
+              <Letter message={message} size={icon} />
+            </At>
+          );
+        })}
+      {[hers, his].map((copy) => (
+        <At key={copy.id} x={places[copy.id]![0]} y={places[copy.id]![1]}>
+          <Replica copy={copy} isWide={isWide} />
+        </At>
+      ))}
+      {FRIENDS.map((id) => (
+        <At key={id} x={places[id]![0]} y={places[id]![1]}>
+          <Client id={id} facts={facts} isWide={isWide} />
+        </At>
+      ))}
+      <Text
+        x={width / 2}
+        y={isWide ? 82 : 87}
+        text={
+          isForChild
+            ? `What gets to ${his.id} first?`
+            : `Time from c1’s write to arrival at ${his.id}`
+        }
+        hue="gray"
+        size={isWide ? 15 : 13}
+      />
+      <Arrow from={[start, axis]} to={[width - start, axis]} hue="gray" width={2} />
+      {write !== null && read !== null && (
+        <path
+          d={`M${xOf(write)} ${axis} H${xOf(read)}`}
+          strokeWidth={8}
+          style={{ stroke: color(hue) }}
+        />
+      )}
+      {read !== null && (
+        <At x={xOf(read)} y={axis}>
+          <Head id="c2" y={4} size={icon} mood={moodOf(facts.results["c2"])} />
+          <Text
+            y={icon / 2 + 15}
+            text={isForChild ? "c2’s question" : `c2’s read: ${read} ms`}
+            size={size}
+          />
+        </At>
+      )}
+      {hasBegun && (
+        <>
+          <circle
+            cx={front}
+            cy={axis - 3}
+            r={icon / 2}
+            strokeWidth={2}
+            style={{ fill: SURFACE, stroke: color(hueOf(value)) }}
+          />
+          <Thing value={value} x={front} y={axis - 3} size={0.7 * icon} />
+        </>
+      )}
+      {write !== null && (
+        <Text
+          x={Math.max(start + 2.6 * size, front)}
+          y={axis - icon / 2 - 13}
+          text={isForChild ? value : `${value}: ${write} ms`}
+          hue={hueOf(value)}
+          size={size}
+        />
+      )}
+      {hasBegun && lead !== null && (
+        <Chip
+          x={width / 2}
+          y={isWide ? 22 : 24}
+          text={describeLead(value, lead, isForChild)}
+          hue={hue}
+          look="solid"
+          size={isWide ? 18 : 13}
+        />
+      )}
+    </>
+  );
+}
+
 function Stretch({ facts, width, height, messages }: Props) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
-  const [left, least, reach, person] = isWide ? [128, 180, 86, 64] : [76, 104, 50, 40];
+  const [left, least, reach] = isWide ? [128, 180, 86] : [76, 104, 50];
   const endOf = (delay: number) =>
     left + least + (width - 2 * left - least) * Math.min(1, delay / MAX_DELAY);
   const delay = facts.roads[1]!.latency;
   const [right, ruler] = [endOf(delay), height - 16];
   const copies = facts.copies.slice(0, SPOTS.length);
-  const his = copies.at(-1)!;
-  const isLate = facts.results["c2"] === "stale" && his.values[0] !== facts.places["c2"];
   const at = (id: string): Point => {
     const spot = SPOTS[copies.findIndex((copy) => copy.id === id)];
     // An animal's head sticks out above its note.
@@ -114,7 +245,9 @@ function Stretch({ facts, width, height, messages }: Props) {
         x={(left + right) / 2 - 4}
         y={ruler}
         text={
-          isForChild ? "flying time" : `${formatLatency(delay)}${isWide ? " between replicas" : ""}`
+          isForChild
+            ? "flying time"
+            : `${isWide ? "about " : ""}${formatLatency(delay)}${isWide ? " apart" : ""}`
         }
         hue="blue"
         size={13}
@@ -136,22 +269,9 @@ function Stretch({ facts, width, height, messages }: Props) {
       ))}
       {FRIENDS.map((id) => (
         <At key={id} x={at(id)[0]} y={at(id)[1]}>
-          <Person id={id} size={person} mood={moodOf(facts.results[id])} />
-          <Text y={person / 2 + 9} text={id} size={13} />
-          <At y={person / 2 + 32}>
-            <Result id={id} facts={facts} size={isWide ? 16 : 13} />
-          </At>
+          <Client id={id} facts={facts} isWide={isWide} />
         </At>
       ))}
-      {isLate && !isForChild && (
-        <Chip
-          x={right}
-          y={at(his.id)[1] - 42}
-          text={`${his.values[0]} was late`}
-          hue="bad"
-          size={13}
-        />
-      )}
       <Handle setting="set delay" at={(value) => [endOf(value), ruler]} isBare />
     </>
   );
@@ -277,6 +397,16 @@ function Roads({ facts, width, height, messages }: Props) {
   );
 }
 
+function Picture(props: Props) {
+  const View = props.height >= 200 ? Roads : props.facts.mode === "AP" ? Race : Stretch;
+  return (
+    <>
+      <rect width={props.width} height={props.height} rx={12} style={{ fill: SCENERY.paper }} />
+      <View {...props} />
+    </>
+  );
+}
+
 export default {
   sizes: [
     [720, 450],
@@ -284,17 +414,13 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts: { copies, roads, results } }) =>
+  describe: ({ facts: { copies, roads, results, lead } }) =>
     [
       ...roads.map(
         ({ peer, latency }) => `${peer} is ${formatLatency(latency)} from ${copies.at(-1)!.id}.`,
       ),
       ...FRIENDS.flatMap((id) => (results[id] ? `${id}: ${results[id]}.` : [])),
+      ...(lead === null ? [] : [`${describeLead("The write", lead)}.`]),
     ].join(" "),
-  Picture: (props) => (
-    <>
-      <rect width={props.width} height={props.height} rx={12} style={{ fill: SCENERY.paper }} />
-      {props.height < 200 ? <Stretch {...props} /> : <Roads {...props} />}
-    </>
-  ),
+  Picture,
 } satisfies Drawing<Distances>;

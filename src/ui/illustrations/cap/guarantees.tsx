@@ -49,8 +49,8 @@ function Victim({ pair: { victim, cry, x } }: { readonly pair: (typeof PAIRS)[nu
   const side = Math.sign(x);
   return (
     <>
-      <Arrow from={[side * 150, 88]} to={[side * 208, 116]} hue="warning" width={3} />
-      <At x={side * 282} y={190}>
+      <Arrow from={[side * 150, 88]} to={[side * 202, 108]} hue="warning" width={3} />
+      <At x={side * 278} y={182}>
         <Person id={victim} mood="sad" size={88} />
         <Bubble y={-46} text={cry} hue="warning" size={17} />
         {victim === "c2" ? (
@@ -63,13 +63,15 @@ function Victim({ pair: { victim, cry, x } }: { readonly pair: (typeof PAIRS)[nu
   );
 }
 
+const MARGIN = 12;
+
 function Picture({ width, height }: PictureProps<null>) {
   const isWide = width > 500;
-  const [rx, ry] = [Math.min(200, width / 3.16), height / 2.87];
+  const [rx, ry] = [Math.min(196, (width - MARGIN) / 3.12), (height - 2 * MARGIN) / 2.82];
   const [large, small] = isWide ? [23, 16] : [14, 13];
   return (
     <>
-      <At x={width / 2} y={1.345 * ry}>
+      <At x={width / 2} y={MARGIN + 1.32 * ry}>
         {CIRCLES.map(({ name, hue, center: [x, y] }) => (
           <ellipse
             key={name}
@@ -106,7 +108,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Text y={0.02 * ry} text="impossible" hue="bad" size={small} />
       </At>
 
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <ExampleTag x={width - 8} y={isWide ? 20 : height - 20} anchor="end" size={13} />
     </>
   );
 }

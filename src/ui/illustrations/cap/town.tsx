@@ -122,9 +122,13 @@ export function Friends({
             }
           />
         </Token>
-        {isWide && <Chip y={size / 2 + 12} text={id} size={13} />}
+        {isWide ? (
+          <Chip y={size / 2 + 12} text={id} size={13} />
+        ) : (
+          <Text x={24 * inward} y={21} anchor={i === 0 ? "start" : "end"} text={id} size={13} />
+        )}
         {isWide &&
-          facts.hasSlowLink &&
+          facts.distant.length > 0 &&
           !isForChild &&
           deciding === null &&
           id in facts.places &&
@@ -154,21 +158,16 @@ export function Friends({
   });
 }
 
-export function Mode({ facts: { mode } }: { readonly facts: Town }) {
+export function Mode({ facts: { mode }, isWide }: { facts: Town; isWide: boolean }) {
   const { isForChild, isCut } = useEnvironment();
+  const text = isForChild ? mode : `${mode} mode`;
+  if (!isWide)
+    return <Chip x={6} y={14} anchor="start" text={text} hue="ink" look="solid" size={13} />;
   // A partition between Alice and her replica runs through this corner.
   const isAliceCutOff = isCut("c1", "n1");
   return (
     <>
-      <Chip
-        x={12}
-        y={26}
-        anchor="start"
-        text={isForChild ? mode : `${mode} mode`}
-        hue="ink"
-        look="solid"
-        size={19}
-      />
+      <Chip x={12} y={26} anchor="start" text={text} hue="ink" look="solid" size={19} />
       {!isForChild && !isAliceCutOff && (
         <Text x={13} y={55} anchor="start" text={RULES[mode]} size={15} />
       )}
@@ -176,17 +175,27 @@ export function Mode({ facts: { mode } }: { readonly facts: Town }) {
   );
 }
 
+/** The height of the row above a phone's network, which holds the mode and the guarantees. */
+export const STATUS_ROW = 22;
+
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Town>) {
+  const { nodeOf } = useEnvironment();
   const isWide = width > 500;
   const hasNetwork = height > 250;
   const hasGuarantees =
     deciding === null &&
     storyOf(facts) === "meeting" &&
-    (isWide || !hasNetwork) &&
-    // The first scene defines the guarantees once Bob has his answer.
-    (!facts.isIntroduction || "c2" in facts.places);
-  const top = hasNetwork ? height - (isWide ? 112 : 76) : isWide ? 36 : 28;
-  const area = { facts, width, height: top - 6, deciding };
+    // The first scene defines the guarantees once Bob has his answer, and its exercise tests them with a crash.
+    (!facts.isIntroduction ||
+      "c2" in facts.places ||
+      facts.copies.some(({ id }) => nodeOf(id)?.status === "crashed"));
+  const top = hasNetwork ? height - (isWide ? 112 : 0.21 * height) : isWide ? 36 : 28;
+  const row = isWide ? 0 : STATUS_ROW;
+  const area = { facts, width, height: top - row - (isWide ? 6 : 3), deciding };
+  const placeOf = (i: number) => {
+    if (!hasNetwork) return { x: width / 2 - 116 + 140 * i, y: top / 2 };
+    return isWide ? { x: width - 124, y: 22 + 44 * i } : { x: width - 196 + 110 * i, y: 14 };
+  };
   return (
     <>
       <At y={top}>
@@ -194,21 +203,25 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       </At>
       {hasNetwork && (
         <>
-          <rect width={width} height={area.height} rx={12} style={{ fill: SCENERY.paper }} />
-          <Network {...area} time={time} messages={messages} />
-          <Friends {...area} />
+          <rect width={width} height={row + area.height} rx={12} style={{ fill: SCENERY.paper }} />
+          <At y={row}>
+            <Network {...area} time={time} messages={messages} />
+            <Friends {...area} />
+          </At>
         </>
       )}
-      {hasNetwork && isWide && deciding === null && !facts.isIntroduction && <Mode facts={facts} />}
+      {hasNetwork && deciding === null && !facts.isIntroduction && (
+        <Mode facts={facts} isWide={isWide} />
+      )}
       {hasGuarantees &&
         (["C", "A"] as const).map((letter, i) => (
-          <At
-            key={letter}
-            {...(hasNetwork
-              ? { x: width - 124, y: 22 + 44 * i }
-              : { x: width / 2 - 116 + 140 * i, y: top / 2 })}
-          >
-            <Guarantee facts={facts} letter={letter} size={isWide ? 17 : 14} hasRoom={hasNetwork} />
+          <At key={letter} {...placeOf(i)}>
+            <Guarantee
+              facts={facts}
+              letter={letter}
+              size={isWide ? 17 : 14}
+              hasRoom={hasNetwork && isWide}
+            />
           </At>
         ))}
     </>
@@ -218,6 +231,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
 export default {
   sizes: [
     [720, 450],
+    [370, 350],
     [370, 330],
     [720, 150],
     [360, 115],

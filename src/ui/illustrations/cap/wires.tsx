@@ -18,8 +18,8 @@ import {
 import { Letter } from "./parts/Letter.tsx";
 import { placesIn } from "./parts/Network.tsx";
 import { Replica } from "./parts/Replica.tsx";
-import { Stakes } from "./parts/Stakes.tsx";
-import town, { Friends, Mode } from "./town.tsx";
+import { FRIENDS, Stakes } from "./parts/Stakes.tsx";
+import town, { Friends, Mode, STATUS_ROW } from "./town.tsx";
 
 const ENDS = ["n1", "n5"];
 const MIDDLE = ["n2", "n3", "n4"];
@@ -38,13 +38,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
   const { isCutEitherWay, isChallenge, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const { side, level, pitch, arch, floor } = isWide ? WIDE : NARROW;
+  const row = isWide ? 0 : STATUS_ROW;
   const copies = facts.copies.slice(0, ENDS.length + MIDDLE.length);
   const running = copies.filter(({ id }) => nodeOf(id)?.status !== "crashed");
   const hasReach = isChallenge || running.length < copies.length;
   const at = (id: string): Point => {
     if (MIDDLE.includes(id)) return [width / 2, level + (MIDDLE.indexOf(id) - 1) * pitch];
     if (ENDS.includes(id)) return [id === "n1" ? side : width - side, level];
-    return placesIn(facts, width, floor)(id);
+    const [x, y] = placesIn(facts, width, floor - row)(id);
+    return [x, y + row];
   };
   const bendOf = (a: string, b: string) =>
     ENDS.includes(a) && ENDS.includes(b) ? (a < b ? arch : -arch) : 0;
@@ -74,7 +76,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
               style={{ fill: "none", stroke: color("gray") }}
             />
           )}
-          <Link a={a} b={b} from={at(a)} to={at(b)} bend={bendOf(a, b)} isBare />
+          {/* A client's link ends early, so that the replica doesn't hide its scissors. */}
+          <Link
+            a={a}
+            b={b}
+            from={at(a)}
+            to={isWide && FRIENDS.includes(a) ? pointOn(a, b, 0.8) : at(b)}
+            bend={bendOf(a, b)}
+            isBare
+          />
         </g>
       ))}
       {flying.map((message) => {
@@ -124,14 +134,14 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
           </Explained>
         );
       })}
-      <Friends facts={facts} width={width} height={floor} deciding={null} />
+      <At y={row}>
+        <Friends facts={facts} width={width} height={floor - row} deciding={null} />
+      </At>
+      <Mode facts={facts} isWide={isWide} />
       {isWide && (
-        <>
-          <Mode facts={facts} />
-          <At y={floor + 4}>
-            <Stakes facts={facts} width={width} height={height - floor - 4} deciding={null} />
-          </At>
-        </>
+        <At y={floor + 4}>
+          <Stakes facts={facts} width={width} height={height - floor - 4} deciding={null} />
+        </At>
       )}
     </>
   );

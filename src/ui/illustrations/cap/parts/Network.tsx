@@ -1,6 +1,7 @@
 /** The replicas between Alice and Bob, with the partition, the messages, and the majority that each request has. */
 import type { Town } from "../../../../protocols/replicated-store/pictures.ts";
 import {
+  along,
   At,
   Chip,
   Emblem,
@@ -125,14 +126,12 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
     deciding !== null &&
     !known.includes(id) &&
     !shown.some(({ from, to }) => from === id && !isCut(from, to));
-  // Versions matter only when two writes conflict, or when the learner compares replies.
+  const isMeeting = storyOf(facts) === "meeting";
+  const isConflict = facts.mode === "AP" && isBroken(facts) && !facts.wasStale;
+  // Versions matter only when two writes conflict, or when a replica compares the replies of a majority.
   const hasVersions =
     isInTheDark ||
-    (facts.mode === "AP" &&
-      isBroken(facts) &&
-      !facts.wasStale &&
-      !isForChild &&
-      storyOf(facts) === "meeting");
+    (!isForChild && isMeeting && (isConflict || (facts.mode === "CP" && !facts.isIntroduction)));
   const primaries = ids.filter((id) => nodeOf(id)?.view.role === "primary" && !isDown(id));
   const isSplitBrain = primaries.length > 1;
   const isSettled = (id: string): boolean =>
@@ -178,8 +177,24 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
     )
     .map(({ from, to, value }) => ({ from, to, hue: hueOf(value!) }));
   const level = at("n1")[1];
+  const distant = isSplit || deciding !== null ? [] : facts.distant;
   return (
     <>
+      {deciding === null && (
+        <path
+          d={ids
+            .flatMap((a, i) =>
+              ids
+                .slice(i + 1)
+                .filter((b) => !isCut(a, b))
+                .map((b) => `M${at(a).join()} L${at(b).join()}`),
+            )
+            .join(" ")}
+          strokeWidth={1.5}
+          opacity={0.7}
+          style={{ stroke: FAINT }}
+        />
+      )}
       {groups.map(({ heard, hue }, i) => (
         <Group
           key={hue}
@@ -190,15 +205,6 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           shared={heard.map((id) => i > 0 && groups[0]!.heard.includes(id))}
         />
       ))}
-      {facts.isIntroduction && (
-        <path
-          d={[ids[0]!, ids.at(-1)!]
-            .flatMap((a) => ids.map((b) => `M${at(a).join()} L${at(b).join()}`))
-            .join(" ")}
-          strokeWidth={1.5}
-          style={{ stroke: FAINT }}
-        />
-      )}
       {FRIENDS.map((id, i) => (
         <path
           key={id}
@@ -217,26 +223,29 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           })}
         />
       ))}
-      {facts.hasSlowLink && !isSplit && deciding === null && (
-        <>
-          <path
-            d={`M${at("n1")[0]} ${level} H${at(ids.at(-1)!)[0]}`}
-            strokeWidth={3}
-            style={{ stroke: FAINT }}
-          />
-          <Explained
-            as="Slow link: a message takes a second or more"
-            forChild="Snail: airplanes are slow here"
-          >
-            <Emblem
-              name="snail"
-              x={width / 2}
-              y={level + (isWide ? -16 : 20)}
-              size={isWide ? 32 : 26}
+      {distant.map((id) => {
+        const [x, y] = along(at("n1"), at(id), 0.5);
+        return (
+          <g key={id}>
+            <path
+              d={`M${at("n1").join()} L${at(id).join()}`}
+              strokeWidth={3}
+              style={{ stroke: FAINT }}
             />
-          </Explained>
-        </>
-      )}
+            <Explained
+              as="Slow link: a message takes a second or more"
+              forChild="Snail: airplanes are slow here"
+            >
+              <Emblem
+                name="snail"
+                x={x}
+                y={id === ids.at(-1) ? y + (isWide ? -16 : 20) : y}
+                size={isWide ? 32 : 24}
+              />
+            </Explained>
+          </g>
+        );
+      })}
       <Mail messages={latest} deliveries={deliveries} at={at} cracks={cracks} isWide={isWide} />
       {copies.map((copy) => (
         <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
@@ -245,6 +254,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             isWide={isWide}
             isHidden={isHidden(copy.id)}
             hasVersion={hasVersions}
+            hasWriter={isConflict}
           />
           {deciding === null && (
             <Deadline
@@ -290,8 +300,8 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             forChild="Count: how many animals answered"
           >
             <Chip
-              x={isWide ? x : hue === "orange" ? 28 : width - 28}
-              y={isWide ? y - 57 : height - 16}
+              x={isWide ? x : hue === "orange" ? 34 : width - 34}
+              y={isWide ? y - 57 : level + 42}
               text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
               hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
               look="solid"

@@ -7,6 +7,8 @@ interface ReplicaProps {
   readonly isWide: boolean;
   readonly isHidden: boolean;
   readonly hasVersion: boolean;
+  /** Whether the version also names the replica that took the write, which breaks a tie. */
+  readonly hasWriter?: boolean;
 }
 
 /** Draws a replica with its values, and under a single value either its version or its role. */
@@ -15,6 +17,7 @@ export function Replica({
   isWide,
   isHidden,
   hasVersion,
+  hasWriter,
 }: ReplicaProps) {
   const { nodeOf } = useEnvironment();
   const view = nodeOf(id)?.view;
@@ -59,9 +62,19 @@ export function Replica({
           ))}
           {values.length === 0 && <Text text="empty" hue="gray" size={13} />}
           {lines > values.length &&
-            (hasVersion ? (
-              <Explained as="Version: its number, and the replica that took the write">
-                <Text y={yOf(1)} text={`v${version} from ${by}`} size={13} />
+            (hasVersion && !isRefusing ? (
+              <Explained
+                as={
+                  hasWriter
+                    ? "Version: its number, and the replica that took the write"
+                    : "Version (v): a newer write has a higher number"
+                }
+              >
+                <Text
+                  y={yOf(1)}
+                  text={hasWriter ? `v${version} from ${by}` : `v${version}`}
+                  size={13}
+                />
               </Explained>
             ) : (
               <Text

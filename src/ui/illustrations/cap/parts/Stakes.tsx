@@ -103,10 +103,10 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   const ground = height - 23;
   const { you, nodeOf, isForChild } = useEnvironment();
   const refused = FRIENDS.filter((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
+  // Only the learner who plays Bob's replica needs somewhere to drag him for an error.
+  const stops = you === facts.copies.at(-1)!.id ? [...PLACES, ERROR] : PLACES;
   // A refused write leaves its client at the old place, but a refused read names no place at all.
   const stranded = refused.filter((id) => !(id in places));
-  const stops =
-    you === facts.copies.at(-1)!.id || stranded.length > 0 ? [...PLACES, ERROR] : PLACES;
   const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
   const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
   const isTogether = places["c1"] === places["c2"];
@@ -131,7 +131,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             </At>
             <Chip
               y={11}
-              text={isForChild && place === ERROR ? "Not now" : place}
+              text={place}
               hue={place === ERROR ? "gray" : hueOf(place)}
               look="solid"
               size={13}
