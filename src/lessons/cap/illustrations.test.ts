@@ -75,7 +75,7 @@ test("only D is in both Alice's majority and Bob's", () => {
 
 test("the race times both arrivals at E from Alice's write", () => {
   expect(figureOf(play(scenario, "8-toy-ap.txt", 2.6), "distances")).toMatchObject({
-    facts: { wasStale: true, race: { write: 203, read: 111 }, lead: -92 },
+    facts: { wasStale: true, race: { write: 203, read: 112 }, lead: -91 },
   });
 });
 

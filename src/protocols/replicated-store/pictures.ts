@@ -205,7 +205,7 @@ const wires: VisualMetric<readonly [TownState, Wires["route"]]> = {
 };
 
 /** When Alice's latest write and Bob's read reached his replica in AP mode, in whole ms since she sent the write. */
-export interface Race {
+interface Race {
   readonly began: Micros;
   readonly write: number | null;
   readonly read: number | null;

@@ -149,7 +149,7 @@ function Worlds({ width, height, ...world }: Omit<WorldProps, "didWrite">) {
       <ExampleTag x={8} y={height - row + 18} anchor="start" size={13} />
       <Chip
         x={left + span / 2}
-        y={height / 2}
+        y={height / 2 - (isWide ? 0 : 7)}
         text={isWide ? "Same view" : "Same"}
         hue="blue"
         look="solid"

@@ -238,8 +238,9 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             >
               <Emblem
                 name="snail"
-                x={x}
-                y={id === ids.at(-1) ? y + (isWide ? -16 : 20) : y}
+                {...(id === ids.at(-1)
+                  ? { x, y: y + (isWide ? -16 : 20) }
+                  : { x: x + (isWide ? -30 : 28), y: y + 2 })}
                 size={isWide ? 32 : 24}
               />
             </Explained>
