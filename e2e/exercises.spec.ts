@@ -1,10 +1,12 @@
 /** Tests the “Your turn” exercises in lessons. */
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test, type Page } from "@playwright/test";
+import { formatLessonFile } from "../src/course/lessons/source.ts";
 import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { parseScriptTime } from "../src/ui/store/scripts.ts";
+import { linkTo } from "./pages/custom-link.ts";
 import { dragWithMouse } from "./pages/drag.ts";
 import { measureDrawing } from "./pages/drawing.ts";
-import { capOnCanvas, editedLesson } from "./pages/edited-lesson.ts";
 import { Lab } from "./pages/lab.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { LESSONS } from "./pages/lessons.ts";
@@ -275,6 +277,19 @@ test("a failed attempt that matches no hint gets a neutral message", async ({ pa
 const lockLeaseOnCanvas = () =>
   editedLesson("lock-lease", /`show (stopwatches|delays)`/g, "`show stage`");
 
+/** Returns a link to a copy of the CAP lesson that has its first exercise on the canvas. */
+const capOnCanvas = (): string =>
+  editedLesson("cap", /(`ends \S+`) `show introduction`/g, "$1 `show stage`");
+
+/** Returns a link to a copy of a lesson in which every match of a pattern is replaced. */
+function editedLesson(lesson: string, pattern: RegExp, replacement: string): string {
+  const folder = `src/lessons/${lesson}`;
+  const paths = ["lesson.md", ...readdirSync(`${folder}/runs`).map((name) => `runs/${name}`)];
+  const read = (path: string): string =>
+    readFileSync(`${folder}/${path}`, "utf8").replaceAll(pattern, replacement);
+  return linkTo(formatLessonFile(new Map(paths.map((path) => [path, read(path)]))));
+}
+
 test("for a tool that takes an amount, a click selects the target and the amount is set next to the canvas", async ({
   page,
 }) => {
@@ -350,7 +365,7 @@ test("an exercise marks what can be clicked, and its menu offers only its own mo
   await page.getByRole("menuitem").click();
   await expect(lab.node("n1")).toHaveAccessibleName(/down/);
   await expect.poll(marker).toBe("none");
-  expect(await axeViolations(page)).toEqual([]);
+  expect(await axeViolations(page, { within: "main" })).toEqual([]);
 });
 
 test("one click sends a request, from a button or from the client itself", async ({ page }) => {

@@ -1,5 +1,4 @@
 import { expect, test } from "@playwright/test";
-import { capOnCanvas } from "./pages/edited-lesson.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -46,11 +45,10 @@ test("a win throws confetti and leaves its photo in the summary's album", async 
 
   await test.step("an exercise without an illustration leaves a photo of the canvas", async () => {
     await page.emulateMedia({ reducedMotion: "reduce" });
-    const copy = capOnCanvas().replace("#/", "");
-    await reader.goTo(copy, "1.exercise");
+    await reader.goTo("system-models", "2.exercise");
     await expect(reader.button("Back to lesson")).toBeVisible();
     await page.evaluate(() => window.netsplit.ready);
-    await reader.solve(scenesOf("cap").scenes[0]!.turn!);
+    await reader.solve(scenesOf("system-models").scenes[1]!.turn!);
     // A photo is in a closed shadow root, so the test records it on its way in.
     const photos = await page.evaluateHandle(() => {
       const canvases: HTMLCanvasElement[] = [];
@@ -60,7 +58,7 @@ test("a win throws confetti and leaves its photo in the summary's album", async 
       };
       return canvases;
     });
-    await reader.goTo(copy, "end");
+    await reader.goTo("system-models", "end");
     await expect(album.locator("[data-photo]")).toHaveAttribute("data-photo", "The network");
     const colors = await photos.evaluate(([photo]) => {
       const { data } = photo!.getContext("2d")!.getImageData(0, 0, photo!.width, photo!.height);
