@@ -65,7 +65,7 @@ const lastOnEachLink = (messages: readonly Traveler[]): Traveler[] => [
 ];
 
 export function Network({ facts, width, height, time, messages, deciding }: NetworkProps) {
-  const { isCut, isForChild, nodeOf } = useEnvironment();
+  const { isCut, isForChild, nodeOf, you } = useEnvironment();
   const isWide = width > 500;
   const copies = facts.copies.slice(0, WIDE.length);
   const ids = copies.map(({ id }) => id);
@@ -301,8 +301,8 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             forChild="Count: how many animals answered"
           >
             <Chip
-              x={isWide ? x : hue === "orange" ? 34 : width - 34}
-              y={isWide ? y - 57 : level + 42}
+              x={isWide ? x : hue === "orange" ? 30 : width - 30}
+              y={isWide ? y - 57 : level + (heard[0] === you ? 64 : 42)}
               text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
               hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
               look="solid"
