@@ -365,7 +365,7 @@ test("an exercise marks what can be clicked, and its menu offers only its own mo
   await page.getByRole("menuitem").click();
   await expect(lab.node("n1")).toHaveAccessibleName(/down/);
   await expect.poll(marker).toBe("none");
-  expect(await axeViolations(page, { within: "main" })).toEqual([]);
+  expect(await axeViolations(page)).toEqual([]);
 });
 
 test("one click sends a request, from a button or from the client itself", async ({ page }) => {

@@ -110,7 +110,11 @@ export function SceneLayout({ route }: SceneLayoutProps) {
           />
         </LazyBoundary>
       )}
-      {isCustomLesson(route.lesson) && <p className={styles.custom}>{CUSTOM_LABEL}</p>}
+      {isCustomLesson(route.lesson) && (
+        <section className={styles.custom} aria-label="Source">
+          {CUSTOM_LABEL}
+        </section>
+      )}
       <div className={styles.body}>
         <main className={styles.main} data-flags={flags}>
           {presenter && <h1 className="hidden">{title}</h1>}
