@@ -66,7 +66,7 @@ const PARTS: readonly Part[] = [
   {
     name: "chart",
     lesson: "multi-leader",
-    scene: "8.4",
+    scene: "9.3",
     shown: (page) => text(page).locator("figure svg").first(),
   },
 ];

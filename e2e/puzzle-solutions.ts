@@ -231,10 +231,12 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "microservices/spares": ["9.3", "Add a spare for Shop", "Add a spare for Inventory"],
   "multi-leader/topologies": [
-    "8.1",
+    "8.2",
     "Crash South",
+    "Repair it",
     "Next round",
     "Crash East",
+    "Repair it",
     "Next round",
     "Can’t be done",
   ],

@@ -21,7 +21,7 @@ test("the versions have a placeholder before the first write", () => {
 });
 
 test("the conflict rate comes with the latest pair of concurrent writes", () => {
-  expect(figureOf(play(scenario, "8-toy.txt", 10), "conflicts")).toMatchObject({
+  expect(figureOf(play(scenario, "9-toy.txt", 10), "conflicts")).toMatchObject({
     title: "10 leaders, 1 s delay",
     rows: [{ cards: [{ title: expect.stringMatching(/^Trip \d+$/), fields: [{}, {}] }, {}] }],
   });

@@ -19,6 +19,18 @@ test("a distant home leader makes Bob wait five times as long as Alice", () => {
   });
 });
 
+test("a single leader makes Bob wait a second, and a nearby one doesn't", () => {
+  const [far, near] = ["1-single.txt", "1-offline.txt"].map((run) => play(scenario, run, 2.1));
+  expect(figureOf(far!, "single-leader")).toHaveProperty("facts.flights.c2.wait", 1_000_000);
+  expect(figureOf(near!, "ocean")).toHaveProperty("facts.flights.c2.wait", 200_000);
+});
+
+test("the fire destroys the only copy of Bob's write", () => {
+  expect(figureOf(play(scenario, "1-fire.txt", 2.3), "ocean")).toMatchObject({
+    facts: { sites: [{ row: [] }, { row: [] }], flights: { c2: { fate: "lost" } } },
+  });
+});
+
 test("each sibling is ahead in its own leader's counter", () => {
   const row = [{ vector: [1, 0] }, { vector: [0, 1] }];
   expect(figureOf(play(scenario, "4-siblings.txt", 1.75), "ocean")).toMatchObject({

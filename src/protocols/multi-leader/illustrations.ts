@@ -5,6 +5,7 @@ import {
   covers,
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   meanDelay,
   nodeSelectors,
@@ -48,6 +49,8 @@ export interface Ocean {
   /** How long a message takes from the first leader to the second. */
   readonly delay: Micros;
   readonly flights: Readonly<Record<NodeId, Flight>>;
+  /** Whether the home leader stands in for a system's only leader. */
+  readonly isSingle?: boolean;
   /** In the lab, the leader that each client last sent a request to. */
   readonly targets?: Readonly<Record<NodeId, NodeId>>;
   /** In the lab, the idle clients whose last answer was about row y, which isn't drawn. */
@@ -172,6 +175,28 @@ export const busyOcean: typeof ocean = {
     };
   },
 };
+
+/** The baseline. While only the home leader accepts writes, the other one acts as its follower. */
+export const singleLeader: typeof ocean = {
+  ...ocean,
+  id: "single-leader",
+  figure(seen, world): Illustration<Ocean> {
+    const figure = ocean.figure!(seen, world) as Illustration<Ocean>;
+    return { ...figure, facts: { ...figure.facts, isSingle: true } };
+  },
+};
+
+/** An example of a conditional write, which the simulated leaders don’t support. */
+export const refusal = fixedPicture("refusal", {
+  name: "multi-leader/refusal",
+  title: "Where are we going?",
+});
+
+/** An example of relaying, which the simulated leaders don’t do. */
+export const ring = fixedPicture("ring", {
+  name: "multi-leader/ring",
+  title: "What stops the postcard?",
+});
 
 /** A fixed diagram. The simulated leaders are always connected all-to-all. */
 export const topologies = figureMetric("topologies", (): Illustration<object> => ({

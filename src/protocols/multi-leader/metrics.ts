@@ -27,7 +27,10 @@ import {
   busyOcean,
   ocean,
   lastSeat,
+  refusal,
+  ring,
   rivals,
+  singleLeader,
   topologies,
   transform,
   vacation,
@@ -196,14 +199,14 @@ export const conflicts = defineChecks<typeof logEvents>().defineMetric<Conflicts
   plots(state, world) {
     const [rate, n] = [rateOf(state, world), leaders.all(world).length];
     if (writeRateOf(world.settings) === 0) return [];
-    const curve = Array.from({ length: 100 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
+    const curve = Array.from({ length: 125 }, (_, i) => [i + 1, computed(world, i + 1)] as const);
     const fault = formulaFault(world);
     const series = [
       ...(fault === null ? [publishedSeries("formula", "predicted", "line", curve)] : []),
       measuredSeries("rate", "measured", "points", rate === null ? [] : [[n, rate]]),
     ];
     const [x, y] = [
-      axis("leaders", { from: 0, to: 100 }),
+      axis("leaders", { from: 0, to: 125 }),
       axis("conflicts per second", { from: 0 }),
     ];
     return [
@@ -258,6 +261,9 @@ export const metrics = [
   trips,
   ocean,
   busyOcean,
+  singleLeader,
+  refusal,
+  ring,
   versions,
   undoneRemovals,
   topologies,

@@ -65,7 +65,7 @@ function Sale({ width, hasHome }: SaleProps) {
       })}
       <Chip
         y={132}
-        text={hasHome ? "1 seat, 1 ticket" : "1 seat, 2 tickets. Share a lap?"}
+        text={hasHome ? "1 seat, 1 ticket" : "2 tickets. Who sits on whose lap?"}
         hue={hasHome ? "good" : "bad"}
         look="solid"
         size={13}

@@ -21,38 +21,13 @@ import { Cable } from "./parts/Cable.tsx";
 import { Card, LEADER_HUES } from "./parts/Card.tsx";
 import { Coasts, Sailboat } from "./parts/Coasts.tsx";
 import { Edit } from "./parts/Edit.tsx";
+import { NARROW, WIDE } from "./parts/layout.ts";
 import { useMood } from "./parts/mood.ts";
 import { Remark } from "./parts/Remark.tsx";
 import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 import { Winder } from "./parts/Winder.tsx";
-
-/** Distances from the west edge are mirrored in the east. `tracks` are the postcards’ offsets from the cable. */
-const WIDE = {
-  coast: 222,
-  site: [110, 128],
-  scale: 1.55,
-  person: [172, 378],
-  tall: 84,
-  ticket: [68, 388],
-  props: 1.3,
-  seaY: 350,
-  size: 15,
-  tracks: [-54, 54],
-} as const;
-const NARROW = {
-  coast: 128,
-  site: [65, 78],
-  scale: 1,
-  person: [103, 280],
-  tall: 52,
-  ticket: [41, 286],
-  props: 1,
-  seaY: 266,
-  size: 13,
-  tracks: [-26, 52],
-} as const;
 
 /** Where a postcard from the west coast to the island starts and ends, in the wide picture. */
 const ISLAND_ROUTE: readonly [Point, Point] = [
@@ -98,7 +73,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   // A write on its way to the island is a postcard instead of a label, if it has room and covers no scissors.
   const hasIslandCards = isWide && !canCutIsland;
   const islandMail = hasIslandCards ? news.filter(({ fate }) => fate !== "flying") : news;
-  // On a phone, the island's comparison covers its cables, so it waits until they can't be clicked.
+  // On a phone, the island's comparison touches Alice's cable, so it waits until cables can't be clicked.
   const hasIslandVerdict = (sites[2]?.got.length ?? 0) > 1 && (isWide || !canCutIsland);
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
   const knowledge =
@@ -129,6 +104,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     !hasIsland &&
     !disagrees &&
     !isCut("c1", "n2") &&
+    (isWide || !facts.isSingle) &&
     !canCut &&
     (deciding !== null || sites.every(({ got }) => got.length < 2));
 
@@ -161,6 +137,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               rule={rule}
               hue={LEADER_HUES[i]!}
               time={time}
+              isSingle={facts.isSingle}
               isHidden={deciding !== null && deciding !== one.id}
             />
           </At>
@@ -245,7 +222,6 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
                   islandY - (isWide ? 65 : 72) * props,
                 ])}
                 messages={islandMail}
-                hasLabel={isWide || !hasIslandVerdict}
               />
             )}
             {usesFar && (
@@ -364,7 +340,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           );
         })}
       {hasIslandVerdict && (
-        <At x={width / 2} y={cableY + (isWide ? 72 : 62)} scale={isWide ? 1.2 : 1}>
+        <At x={isWide ? width / 2 : 56} y={cableY + (isWide ? 72 : 124)} scale={isWide ? 1.2 : 1}>
           <Verdict site={sites[2]!} rule={rule} />
         </At>
       )}

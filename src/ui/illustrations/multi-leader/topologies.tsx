@@ -1,4 +1,4 @@
-/** A game in three rounds, one for each topology. The learner crashes a leader to keep West’s write from the others. */
+/** A game in three rounds, one for each topology. The learner crashes a leader to keep West’s write from the others, and then repairs the damage. */
 import { useState } from "react";
 import {
   Arrow,
@@ -7,7 +7,6 @@ import {
   color,
   Emblem,
   ExampleTag,
-  Person,
   SCENERY,
   Scenery,
   Text,
@@ -19,9 +18,8 @@ import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { EMBLEMS } from "./parts/Card.tsx";
 import { Island } from "./parts/Island.tsx";
-import { blocksAll, canBlock, LEADERS, relay, TOPOLOGIES } from "./parts/relay.ts";
+import { blocksAll, canBlock, HUES, LEADERS, relay, repaired, TOPOLOGIES } from "./parts/relay.ts";
 
-const HUES = ["indigo", "purple", "orange", "cyan"] as const;
 /** Each leader's place, as fractions of the picture's size. A star has its hub in the middle. */
 const DIAMOND: readonly Point[] = [
   [0.14, 0.5],
@@ -29,13 +27,12 @@ const DIAMOND: readonly Point[] = [
   [0.82, 0.5],
   [0.5, 0.7],
 ];
-const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.3], [0.47, 0.5], [0.82, 0.7]];
+const STAR: readonly Point[] = [DIAMOND[0]!, [0.82, 0.28], [0.5, 0.58], [0.82, 0.72]];
 
 /** A move is the leader to crash, or a claim that no crash works. */
 type Move = number | "impossible" | null;
 
-function verdictOf(move: Move, isWon: boolean, stranded: readonly number[]): string {
-  if (move === null) return "Crash one leader so that no one else gets Oslo.";
+function verdictOf(move: NonNullable<Move>, isWon: boolean, stranded: readonly number[]): string {
   if (move === "impossible")
     return isWon
       ? "Right! The price is more links, and\nwrites can overtake each other."
@@ -48,19 +45,24 @@ function verdictOf(move: Move, isWon: boolean, stranded: readonly number[]): str
 function Picture({ width, height }: PictureProps<object>) {
   const [round, setRound] = useState(0);
   const [move, setMove] = useState<Move>(null);
-  const topology = TOPOLOGIES[round]!;
+  const [isRepaired, setIsRepaired] = useState(false);
+  const original = TOPOLOGIES[round]!;
   const crashed = typeof move === "number" ? move : null;
+  const topology = isRepaired && crashed !== null ? repaired(original, crashed) : original;
   const { used, stranded } = relay(topology, crashed);
   const isWon =
-    move === "impossible" ? !canBlock(topology) : move !== null && blocksAll(topology, move);
+    move === "impossible" ? !canBlock(original) : move !== null && blocksAll(original, move);
   const isSolved = isWon && round === TOPOLOGIES.length - 1;
   const [scale, size] = width > 500 ? [1.5, 18] : [1, 13];
   const places = topology.name === "Star" ? STAR : DIAMOND;
   const placeOf = (i: number): Point => [places[i]![0] * width, places[i]![1] * height];
-  const action = isWon ? "Next round" : "Can’t be done";
+  const action = isRepaired ? "Next round" : isWon ? "Repair it" : "Can’t be done";
   function advance(): void {
-    if (isWon) setRound(round + 1);
-    setMove(isWon ? null : "impossible");
+    if (isRepaired) {
+      setRound(round + 1);
+      setMove(null);
+    } else if (!isWon) setMove("impossible");
+    setIsRepaired(isWon && !isRepaired);
   }
   return (
     <>
@@ -100,14 +102,6 @@ function Picture({ width, height }: PictureProps<object>) {
           />
         );
       })}
-      {topology.name === "Ring" && crashed === null && (
-        <Chip
-          x={(width > 500 ? 0.25 : 0.185) * width}
-          y={0.27 * height}
-          text={"West has seen it,\nso it stops here"}
-          size={width > 500 ? 15 : 13}
-        />
-      )}
       {LEADERS.map((name, i) => {
         const [isDown, isStranded] = [i === crashed, stranded.includes(i)];
         const island = (
@@ -127,18 +121,10 @@ function Picture({ width, height }: PictureProps<object>) {
             ) : (
               <Pressable label={`Crash ${name}`} onPress={() => setMove(i)}>
                 {island}
-                <circle cx={33} cy={-28} r={11} style={{ fill: color("blue") }} />
-                <Emblem name="high-voltage" x={33} y={-28} size={16} />
+                {!isDown && <Chip y={38} text="Crash" hue="blue" look="solid" size={13} />}
               </Pressable>
             )}
-            <Person
-              {...(i === 0 ? { id: "c1" } : name === "East" ? { id: "c2" } : { look: i + 1 })}
-              x={i === 0 ? -26 : 26}
-              y={38}
-              size={30}
-              mood={isDown ? "sad" : isStranded ? "worried" : "happy"}
-            />
-            {isDown && <Emblem name="cloud-with-lightning" x={-42} y={-32} size={42} />}
+            {isDown && <Emblem name="fire" x={40} y={-18} size={36} />}
           </At>
         );
       })}
@@ -150,14 +136,16 @@ function Picture({ width, height }: PictureProps<object>) {
         </At>
       )}
       <g aria-live="polite">
-        <Chip
-          x={width / 2}
-          y={height - (isSolved ? 1.7 : 1.5) * size}
-          text={verdictOf(move, isWon, stranded)}
-          hue={move === null ? "ink" : isWon ? "good" : "warning"}
-          look="solid"
-          size={size}
-        />
+        {move !== null && (
+          <Chip
+            x={width / 2}
+            y={height - (isSolved ? 1.7 : 1.2) * size}
+            text={isRepaired ? `Fixed! ${topology.repair?.text}` : verdictOf(move, isWon, stranded)}
+            hue={isWon ? "good" : "warning"}
+            look="solid"
+            size={size}
+          />
+        )}
       </g>
       <Cheer when={isSolved} />
     </>

@@ -63,9 +63,15 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const [cell, left, top, size] = isWide ? [38, 20, 16, 16] : [22, 6, 30, 13];
   const [writes, rivals] = [leaders * load, ((leaders - 1) * load * delay) / SECOND];
   const short = (value: number) => String(Number(value.toFixed(1)));
+  const lag = `${short(delay / SECOND)} s`;
   const formula = [
     [short(writes), "writes per second"],
-    [`× ${short(rivals)}`, isWide ? "rivals in flight for each" : "rivals for each"],
+    [
+      `× ${short(rivals)}`,
+      isWide
+        ? `rivals (${short((leaders - 1) * load)}/s × ${lag} delay)`
+        : `rivals in ${lag} delay`,
+    ],
     [`÷ ${trips.length}`, "trips"],
     [`= ${short((writes * rivals) / trips.length)}`, "conflicts per second"],
   ] as const;

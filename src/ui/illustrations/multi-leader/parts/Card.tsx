@@ -3,9 +3,11 @@ import type { Ocean, Postcard } from "../../../../protocols/multi-leader/illustr
 import {
   At,
   color,
+  EDGE,
   Emblem,
   Explained,
   hueOf,
+  SCENERY,
   shade,
   SURFACE,
   Text,
@@ -20,13 +22,33 @@ export const LEADER_HUES: readonly Hue[] = ["indigo", "orange", "cyan"];
 export const EMBLEMS: Readonly<Record<string, string>> = {
   Oslo: "snow-capped-mountain",
   Rome: "classical-building",
-  Paris: "tokyo-tower",
   Lima: "sun",
   Fiji: "beach-with-umbrella",
   nuts: "peanuts",
   tea: "hot-beverage",
   jam: "strawberry",
 };
+
+interface LandmarkProps {
+  readonly place: string;
+  readonly x?: number;
+  readonly y: number;
+  readonly size: number;
+}
+
+/** Draws a destination's landmark. No emblem looks like the Eiffel Tower. */
+export function Landmark({ place, size, ...at }: LandmarkProps) {
+  if (place !== "Paris") return <Emblem name={EMBLEMS[place] ?? "world-map"} size={size} {...at} />;
+  return (
+    <At {...at} scale={size / 40}>
+      <path
+        d="M0 -19 Q-2 6 -12 19 h6 q6 -13 12 0 h6 Q2 6 0 -19 Z M-8 9 h16 M-5 0 h10 M-2 -13 h4"
+        strokeLinejoin="round"
+        style={{ fill: SCENERY.wood, stroke: EDGE }}
+      />
+    </At>
+  );
+}
 
 export const formatTime = (micros: number): string => `${(micros / 1e6).toFixed(1)} s`;
 
@@ -161,11 +183,7 @@ export function Card({ card, rule, isLab }: CardProps) {
         rx={2}
         style={{ fill: tint(hue, 0.3) }}
       />
-      <Emblem
-        name={EMBLEMS[value] ?? "world-map"}
-        y={hasStamp ? -17 : -10}
-        size={hasStamp ? 30 : 40}
-      />
+      <Landmark place={value} y={hasStamp ? -17 : -10} size={hasStamp ? 30 : 40} />
       <Text y={hasStamp ? 8 : 25} text={value} weight={800} />
       <At y={26}>
         {isLab && rule !== "timestamps" && (

@@ -10,7 +10,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { EMBLEMS } from "./Card.tsx";
+import { Landmark } from "./Card.tsx";
 
 /** Returns the place that both leaders hold, if every traveler either picked it or had their plan replaced without a conflict. */
 export function meetingPlace({ flights, sites }: Ocean): string | undefined {
@@ -27,7 +27,7 @@ export function Reunion({ place }: { readonly place: string }) {
       <rect x={-103} y={-71} width={206} height={104} rx={4} style={{ fill: SCENERY.sky }} />
       <rect x={-103} y={13} width={206} height={20} rx={4} style={{ fill: SCENERY.grass }} />
       <Emblem name="sun" x={-82} y={-52} size={28} />
-      <Emblem name={EMBLEMS[place] ?? "world-map"} x={54} y={-22} size={88} />
+      <Landmark place={place} x={54} y={-22} size={88} />
       <Person id="c1" x={-58} y={3} size={60} mood="happy" />
       <Person id="c2" x={-8} y={3} size={60} mood="happy" />
       <Text y={55} text={`Later, in ${place}:\n“Same city! Same photo!”`} size={14} />
@@ -53,7 +53,7 @@ export function Photos({ flights }: Pick<Ocean, "flights">) {
           rx={4}
           style={{ fill: tint(hueOf(place), 0.3) }}
         />
-        <Emblem name={EMBLEMS[place] ?? "world-map"} x={18} y={-28} size={62} />
+        <Landmark place={place} x={18} y={-28} size={62} />
         <Person id={client} x={-26} y={-5} size={56} mood="worried" />
         <Text y={47} text={`Later, in ${place}:\n“${nameOf(friend)}? Hello?”`} size={14} />
       </At>

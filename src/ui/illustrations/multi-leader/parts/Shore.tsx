@@ -31,6 +31,7 @@ interface BuildingProps {
   readonly time: number;
   readonly isHidden: boolean;
   readonly isLab?: boolean;
+  readonly isSingle?: boolean | undefined;
 }
 
 /** Returns whether a leader lists its last two writes. Under the other rules, their order doesn't matter. */
@@ -38,7 +39,7 @@ export const hasArrivals = ({ row, got }: Site, rule: Ocean["rule"]): boolean =>
   rule === "overwrite" && got.length > 1 && row.length < 2;
 
 /** Draws a leader with the versions that it holds. Under it are the last two writes that it got, in order. */
-export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingProps) {
+export function Building({ site, rule, hue, time, isHidden, isLab, isSingle }: BuildingProps) {
   const { id, row, got } = site;
   const { nodeOf, you, isForChild, isChallenge } = useEnvironment();
   const node = nodeOf(id);
@@ -50,16 +51,10 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
   const hasClock = rule === "timestamps" && clock !== undefined && !isForChild;
   // The lab also has a row y, which may already hold a plan, and the final challenge has a plan of its own.
   const emptyText = (isLab && !isForChild) || isChallenge ? "no trip yet" : "no plan yet";
-  const note =
-    you === id
-      ? " (you)"
-      : rule === "home" && id === "n1"
-        ? isForChild
-          ? " (boss)"
-          : " (home)"
-        : isForChild
-          ? ""
-          : " (leader)";
+  const isHome = rule === "home" && id === "n1";
+  const role = isSingle ? (isHome ? "leader" : "follower") : isHome ? "home" : "leader";
+  const note = you === id ? " (you)" : isForChild ? (isHome ? " (boss)" : "") : ` (${role})`;
+  const isBurning = isDown && !isLab && row.length === 0 && got.length > 0;
   return (
     <>
       <Clickable subject={{ type: "node", id }} x={-65} y={-70} width={130} height={118}>
@@ -109,7 +104,12 @@ export function Building({ site, rule, hue, time, isHidden, isLab }: BuildingPro
             {!isLab && <Emblem name="alarm-clock" x={1} y={-55} size={18} />}
           </Explained>
         )}
-        {cards.length === 0 && (
+        {isBurning &&
+          [-38, 38, 0].map((x) => {
+            const size = (x ? 54 : 76) + 7 * Math.sin(time / 25_000 + x);
+            return <Emblem key={x} name="fire" x={x} y={42 - size / 2} size={size} />;
+          })}
+        {cards.length === 0 && !isBurning && (
           <Text text={isHidden ? "?" : emptyText} hue="gray" size={isHidden ? 30 : 13} />
         )}
         {cards.map((card, i) => (
@@ -170,6 +170,7 @@ const STAMPS = {
 
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
   contested: "Undecided: this write is one of two siblings, so someone has to choose",
+  replaced: "Old plan: replaced by a leader that had already seen it, so not a conflict",
   lost: "Wasted: the app said “done,” but this write was silently dropped",
 };
 

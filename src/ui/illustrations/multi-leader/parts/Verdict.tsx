@@ -83,7 +83,7 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
   // Siblings are listed in the order of their leaders’ counters.
   const rows = site.row.length > 1 ? cards.toSorted((a, b) => a.by.localeCompare(b.by)) : cards;
   const [header, pitch] = rule === "vectors" ? [14, 19] : [0, 26];
-  const half = isRoomy && rule === "vectors" ? 76 : 54;
+  const half = isRoomy ? (rule === "vectors" ? 76 : 64) : 54;
   const rival = isRoomy && rule === "vectors" && cards.length === 2 ? cards[0] : undefined;
   const top = BOTTOM - 44 - header - pitch * cards.length - (rival ? 22 : 0);
   const winner = site.row[0]?.value;
@@ -96,7 +96,7 @@ export function Verdict({ site, rule, isRoomy = false }: VerdictProps) {
           ? !latest.isKept
             ? `${latest.value} is older:\nignore it`
             : `${winner} replaces\n${cards.find(({ isKept }) => !isKept)?.value ?? "it"}`
-          : `${winner} has the\nhigher time`;
+          : `${winner} has the\nhigher ${isForChild ? "time" : isRoomy ? "timestamp" : "stamp"}`;
   return (
     <>
       <Panel x={-half} y={top} width={2 * half} height={BOTTOM - top} />

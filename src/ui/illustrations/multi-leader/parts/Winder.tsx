@@ -3,8 +3,8 @@ import { Chip, Handle, Panel, Text, useEnvironment } from "../../kit/index.ts";
 
 const OFFSETS = [-1000, -500, -200, -50, 0, 50, 200, 500, 1000].map((ms) => 1000 * ms);
 
-/** The options for each leader's clock in final-challenge.md, in seconds. */
-const PLANNED: Readonly<Record<string, readonly number[]>> = { n1: [-1, 0, 1], n2: [0, 1, 3] };
+/** The options for East's clock in final-challenge.md, in seconds. */
+const PLANNED = [-1, 0, 1, 3];
 
 /** Returns an offset's place on a dial from -1 to 1. The square root spreads out the small offsets. */
 const placeOf = (offset: number, most: number) =>
@@ -21,7 +21,7 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
   const dial = dialFor(setting, OFFSETS);
   const clock = nodeOf(id)?.clock;
   const skew = clock ? Math.round((clock.local - clock.since) / 1e5) / 10 : 0;
-  if (!dial && !isPlanning) {
+  if (!dial && !(isPlanning && id === "n2")) {
     return (
       skew !== 0 && (
         <Chip
@@ -40,7 +40,7 @@ export function Winder({ id, isWide }: { readonly id: string; readonly isWide: b
     <>
       <Panel x={-reach - 16} y={-32} width={2 * reach + 32} height={48} />
       <Text y={-21} text={describeSkew(dial ? dial.value / 1e6 : skew)} size={isWide ? 15 : 13} />
-      <Handle setting={`skew ${id}`} at={(stop) => [reach * placeOf(PLANNED[id]![stop]!, 3), 1]} />
+      <Handle setting={`skew ${id}`} at={(stop) => [reach * placeOf(PLANNED[stop]!, 3), 1]} />
       <Handle
         setting={setting}
         stops={OFFSETS}
