@@ -106,6 +106,11 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Crash Alice",
   ],
   "consensus-impossibility/relay": ["7.3", "Stop the text to Alice", "Add round 2"],
+  "consistency-models/instants": [
+    "1.4",
+    ["When Carol’s read takes effect", "0.9 s"],
+    ["When Alice’s write takes effect", "1.3 s"],
+  ],
   "consistency-models/points": [
     "7.3",
     ["When Sun takes effect", "1.3 s"],
@@ -116,6 +121,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["When Sun takes effect", "1 s"],
     ["When Fri takes effect", "0.8 s"],
   ],
+  "consistency-models/slide": ["2.2", ["Carol’s read", "after Sat"]],
   "consistent-hashing/copies": ["9.3", "Hat 1: B", "Hat 3: D", "Hat 6: A"],
   "consistent-hashing/rush": ["10.1", "Add virtual nodes", "Copy the pizza", "Copy the pizza"],
   "consistent-hashing/seating": ["3.4", ["Seat 3", "92"], ["Seat 2", "58"]],

@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  fixedPicture,
   formatValue,
   numberOf,
   type Illustration,
@@ -64,6 +65,9 @@ const RULES: Record<string, string> = {
   Eventual: "no sequencer, and nothing waits",
 };
 
+const modelOf = (store: string): string =>
+  store === "strong" ? "Linearizable" : `${store[0]!.toUpperCase()}${store.slice(1)}`;
+
 function partyOf(
   id: string,
   replicas: readonly NodeId[],
@@ -104,8 +108,7 @@ function partyOf(
     },
     read: () => [],
     figure({ requests, updates, stamped, applied }, { settings }): Illustration<Party> {
-      const store = settings.parameters["store"]!.replace("strong", "linearizable");
-      const model = `${store[0]!.toUpperCase()}${store.slice(1)}`;
+      const model = modelOf(settings.parameters["store"]!);
       return {
         type: "illustration",
         name: "consistency-models/party",
@@ -140,40 +143,36 @@ export const illustrations = [
         }
       : null,
   ),
-  figureMetric("points", (): Illustration<object> => ({
+  figureMetric("map", ({ settings }): Illustration<Pick<Party, "model">> => ({
     type: "illustration",
+    name: "consistency-models/map",
+    title: "Where we are",
+    facts: { model: modelOf(settings.parameters["store"]!) },
+  })),
+  fixedPicture("instants", {
+    name: "consistency-models/instants",
+    title: "When did each operation take effect?",
+  }),
+  fixedPicture("slide", {
+    name: "consistency-models/slide",
+    title: "Where does Carol’s read fit?",
+  }),
+  fixedPicture("points", {
     name: "consistency-models/points",
     title: "When did each write take effect?",
-    facts: {},
-  })),
-  figureMetric("loop", (): Illustration<object> => ({
-    type: "illustration",
-    name: "consistency-models/loop",
-    title: "Which request can go first?",
-    facts: {},
-  })),
-  figureMetric("moon", (): Illustration<object> => ({
-    type: "illustration",
-    name: "consistency-models/moon",
-    title: "Strict consistency",
-    facts: {},
-  })),
-  figureMetric("bundles", (): Illustration<object> => ({
-    type: "illustration",
-    name: "consistency-models/bundles",
-    title: "Two plans, four writes",
-    facts: {},
-  })),
-  figureMetric("pipes", (): Illustration<object> => ({
-    type: "illustration",
-    name: "consistency-models/pipes",
-    title: "One pipe for each writer",
-    facts: {},
-  })),
-  figureMetric("ladder", (): Illustration<object> => ({
-    type: "illustration",
-    name: "consistency-models/ladder",
-    title: "What can go wrong?",
-    facts: {},
-  })),
+  }),
+  fixedPicture("loop", { name: "consistency-models/loop", title: "Which request can go first?" }),
+  fixedPicture("moon", { name: "consistency-models/moon", title: "Strict consistency" }),
+  fixedPicture("bundles", { name: "consistency-models/bundles", title: "Two plans, four writes" }),
+  fixedPicture("pipes", { name: "consistency-models/pipes", title: "One pipe for each writer" }),
+  fixedPicture(
+    "ladder",
+    { name: "consistency-models/ladder", title: "What can go wrong?" },
+    { rows: 3 },
+  ),
+  fixedPicture(
+    "full-ladder",
+    { name: "consistency-models/ladder", title: "What can go wrong?" },
+    { rows: 4 },
+  ),
 ];

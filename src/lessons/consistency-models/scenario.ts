@@ -270,7 +270,6 @@ export const scenario = lesson({
     "#3 read": "#3 asks",
     "read food": "checks food",
     "Latest operations": "What just happened",
-    "her read": "she asked",
     "read day": "hears",
     "Lost: message": "Lost: news",
     Saved: "Picked",

@@ -72,7 +72,7 @@ function Group({ writes, mood, step, size }: GroupProps) {
   );
 }
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   const step = 0.152 * width;
   return (
@@ -115,4 +115,4 @@ export default {
   describe: () =>
     "An example: Alice writes Sun and Cake, and Bob writes Fri and Pie. Linearizable writes can interleave and leave Fri and Cake. Serializable transactions leave one person’s whole plan.",
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<null>;

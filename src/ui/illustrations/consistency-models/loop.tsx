@@ -21,7 +21,7 @@ const STEPS = [
   { id: "c3", text: "sees it free", x: 0.2, y: 0.83, why: "She missed\nhis claim" },
 ];
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
@@ -76,4 +76,4 @@ export default {
   describe: () =>
     "A loop: Bob’s write comes before his read, which comes before Carol’s write. That comes before her read, which comes before Bob’s write.",
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<null>;

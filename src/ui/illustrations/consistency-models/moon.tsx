@@ -40,7 +40,7 @@ const PLACES = [
   { id: "c3", globe: MOON, x: 0.8, words: "Must see it on the\nmoon, instantly" },
 ];
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
@@ -83,4 +83,4 @@ export default {
   describe: () =>
     "An example: Alice writes Fri on Earth. Strict consistency requires Carol to get it on the moon an instant later, but even light needs 1.3 seconds.",
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<null>;

@@ -75,7 +75,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const [halfWidth, halfHeight] = [(scale * SIGN.width) / 2, (scale * SIGN.height) / 2];
   const sideOf = (id: string) => Number(id.slice(1)) - 2;
   const xOf = (id: string) => width / 2 + sideOf(id) * (width / 2 - inset);
-  const isVan = requests.some(({ key }) => key === "bob");
+  const isVan = ["bob", "carol"].includes(requests.at(-1)?.key ?? "");
   const held =
     height === 450 && !isLab
       ? /^holding (Cake|Pie)$/.exec(nodeOf("n3")?.view.caption ?? "")?.[1]
@@ -89,6 +89,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const drivers = driversIn(requests);
   const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
+  // The final challenge ends at the party, once all three friends have the new day.
+  const isFinale = isChallenge && isPartyOn && turnout.get("Sun")?.length === 3;
   const news = messages.filter(
     ({ label, from, to, fate }) =>
       !label.startsWith("ack") &&
@@ -152,6 +154,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       label
         .replace(isForChild ? / ?write| day/ : /(?<=\d) write/, "")
         .replace(/(?:write )?(\w+) Yes/, "$1: Yes")
+        .replace(/read (Bob|Carol)$/, isLocal ? "read $1’s entry" : "$&")
         .trim();
     const hueFor = ({ label, value = /(?:^|write )([A-Z]\w*)$/.exec(label)?.[1] }: Traveler) =>
       value === undefined || isVan ? "blue" : hueOf(value);
@@ -260,7 +263,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
 
   const guestX = (id: string) =>
     xOf(id) + { 450: -38, 330: 0, 190: 150 * sideOf(id), 170: 28 * sideOf(id) }[height as 450];
-  const guests = replicas.filter((id) => !isVan || id !== "n1");
+  const guests = replicas.filter((id) => !isFinale && (!isVan || id !== "n1"));
   return (
     <>
       <Park
@@ -311,18 +314,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             />
           </Explained>
         ))}
-      {delay !== undefined &&
-        height === 190 &&
-        nodeOf("c3")?.annotation === "stale" &&
-        isEverywhere("Sun") && (
-          <Chip
-            x={xOf("n3")}
-            y={height - 16}
-            text="Sun came after her read"
-            hue="warning"
-            size={13}
-          />
-        )}
       {replicas.map((id) => (
         <At key={id} x={xOf(id)} y={signY} scale={scale}>
           {clickable(
@@ -334,6 +325,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               id={id}
               isHidden={deciding !== null && deciding !== id}
               hasWarning={hasWarningOn(id)}
+              hasClaims={isVan}
             />,
           )}
         </At>
@@ -358,6 +350,21 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           <Wall rows={arc > 0 ? 13 : 5} />
         </At>
       )}
+      {height === 450 && replicas.length === 3 && isCut("n1", "n3") && isCut("n2", "n3") && (
+        <At x={(xOf("n2") + xOf("n3")) / 2} y={signY + halfHeight + 12}>
+          <Wall rows={11} />
+        </At>
+      )}
+      {isFinale && (
+        <At x={width / 2} y={height - 52 * scale} scale={scale}>
+          <Tables turnout={turnout} />
+          {[-1, 1].map((side) => (
+            <g key={side} transform={`scale(${side} 1) translate(-126 0)`}>
+              <Balloons />
+            </g>
+          ))}
+        </At>
+      )}
       {held && <Held food={held} causes={causesOf(facts, held, applied?.["n3"])} />}
       {applied &&
         model !== "Eventual" &&
@@ -374,7 +381,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         </At>
       )}
       {isVan && (
-        <At x={xOf("n1") - 8 * (scale - 1)} y={guestY - 5} scale={scale}>
+        <At x={xOf("n1") - 8 * (scale - 1)} y={guestY + (width > 500 ? -5 : 34)} scale={scale}>
           <Van>
             {drivers.map((id, i) => (
               <Head
@@ -399,7 +406,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const usual = isKnown
           ? reactionOf(client, requests, nodeOf(client)?.annotation === "stale")
           : null;
-        const reaction = isChallenge ? withWait(usual, client, requests) : usual;
+        // The toy ends after C has caught up, so a stale reader has to say what she saw.
+        const isOutdated = delay !== undefined && usual?.hue === "warning";
+        const reaction = isOutdated
+          ? { ...usual, text: `${id} had Sat\nwhen I asked` }
+          : isChallenge
+            ? withWait(usual, client, requests)
+            : usual;
         // These delays match the second question in final-challenge.md.
         const speech =
           isPlanning && plan && side >= 0

@@ -45,7 +45,7 @@ function Pipe({ from, to, radius }: Readonly<Record<"from" | "to" | "radius", nu
   );
 }
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   return (
     <>
@@ -91,4 +91,4 @@ export default {
   describe: () =>
     "An example: Alice’s Sat and Sun reach Carol in order through one pipe. Bob’s Cake has another pipe, so it can arrive before Sun.",
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<null>;

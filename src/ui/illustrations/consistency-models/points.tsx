@@ -28,9 +28,9 @@ import {
   ordersOf,
   type History,
 } from "./parts/histories.ts";
+import { END, OneCopy } from "./parts/OneCopy.tsx";
 import { Page } from "./parts/Props.tsx";
 
-const END = 25;
 /** How long the search shows each order, in wall ms. */
 const SEARCH_STEP = 450;
 
@@ -81,7 +81,7 @@ function useAttempt(history: History) {
   };
 }
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ width, height }: PictureProps<null>) {
   const size = width > 500 ? 20 : 13;
   const [level, setLevel] = useState(0);
   const history = HISTORIES[level]!;
@@ -115,24 +115,7 @@ function Picture({ width, height }: PictureProps<object>) {
         size={size}
       />
 
-      <Text x={1.9 * size} y={copy} text={"One\ncopy"} size={size} />
-      {changes.map(({ at, day }, i) => {
-        const length = xOf(changes[i + 1]?.at ?? END) - xOf(at);
-        return (
-          <g key={day}>
-            <rect
-              x={xOf(at)}
-              y={copy - 1.3 * size}
-              width={length}
-              height={2.6 * size}
-              style={{ fill: tint(hueOf(day), 0.5) }}
-            />
-            {length > 2.2 * size && (
-              <Text x={xOf(at) + length / 2} y={copy} text={day} size={size} />
-            )}
-          </g>
-        );
-      })}
+      <OneCopy changes={changes} y={copy} {...{ xOf, size }} />
       <Head
         id="c3"
         mood={isExplained ? "happy" : "worried"}
@@ -140,7 +123,7 @@ function Picture({ width, height }: PictureProps<object>) {
         y={reads - size}
         size={2.4 * size}
       />
-      <Text x={1.9 * size} y={reads + 1.4 * size} text="read" size={size} />
+      <Text x={1.9 * size} y={reads + 1.4 * size} text="c3" size={size} />
       {history.reads.map((read) => (
         <At key={read.at} x={xOf(read.at)} y={reads}>
           <Arrow
@@ -227,4 +210,4 @@ export default {
       ),
     ].join(" "),
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<null>;

@@ -11,18 +11,19 @@ interface SignProps {
   readonly isHidden: boolean;
   /** False if the picture shows what the replica is waiting for in another way. */
   readonly hasWarning: boolean;
+  /** Whether the board shows the claims on the van instead of the plan. */
+  readonly hasClaims: boolean;
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, hasWarning }: SignProps) {
+export function Sign({ id, isHidden, hasWarning, hasClaims }: SignProps) {
   const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
   const { cells, badge, caption, isLeader, severity } = node.view;
   const valueOf = (key: string) =>
     isHidden ? undefined : cells.find(({ column }) => column === key)?.text.slice(key.length + 1);
-  const food = valueOf("y");
-  const hasClaims = Object.keys(CLAIMANTS).some(valueOf);
+  const food = !hasClaims && valueOf("y");
   return (
     <g opacity={node.status === "crashed" ? 0.5 : 1}>
       <Board />
@@ -55,8 +56,8 @@ export function Sign({ id, isHidden, hasWarning }: SignProps) {
         Object.entries(CLAIMANTS).map(([key, client], i) => {
           const value = valueOf(key) ?? "No";
           return (
-            <At key={key} y={5 + 23 * i}>
-              <Text x={-45} text={client} anchor="start" />
+            <At key={key} x={50 * i - 25}>
+              <Text y={4} text={client} size={13} />
               <Explained
                 as={
                   value === "Yes" &&
@@ -64,7 +65,7 @@ export function Sign({ id, isHidden, hasWarning }: SignProps) {
                 }
               >
                 <Chip
-                  x={26}
+                  y={24}
                   width={38}
                   text={value}
                   size={13}
@@ -85,7 +86,7 @@ export function Sign({ id, isHidden, hasWarning }: SignProps) {
         </At>
       )}
       {hasWarning && severity === "warning" && caption && !isHidden && (
-        <Chip y={hasClaims ? 51 : 49} text={caption} hue="warning" size={13} />
+        <Chip y={hasClaims ? 53 : 49} text={caption} hue="warning" size={13} />
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>

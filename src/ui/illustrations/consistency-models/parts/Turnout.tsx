@@ -43,7 +43,7 @@ export function Fork() {
 /** Draws a picnic table for each day, with the guests who will come on that day. */
 export function Tables({ turnout }: { readonly turnout: ReadonlyMap<string, readonly string[]> }) {
   const isTogether = turnout.size === 1;
-  const half = isTogether ? 76 : 58;
+  const half = isTogether ? 20 + 28 * Math.max(2, [...turnout.values()].flat().length) : 58;
   return [...turnout].map(([day, guests], i) => (
     <At key={day} x={132 * (i - (turnout.size - 1) / 2)}>
       {guests.map((id, seat) => (
