@@ -325,7 +325,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               id={id}
               isHidden={deciding !== null && deciding !== id}
               hasWarning={hasWarningOn(id)}
-              hasClaims={isVan}
+              showsClaims={isVan || isLab === true}
             />,
           )}
         </At>

@@ -11,18 +11,19 @@ interface SignProps {
   readonly isHidden: boolean;
   /** False if the picture shows what the replica is waiting for in another way. */
   readonly hasWarning: boolean;
-  /** Whether the board shows the claims on the van instead of the plan. */
-  readonly hasClaims: boolean;
+  /** Whether any claims on the van take the place of the plan. */
+  readonly showsClaims: boolean;
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, hasWarning, hasClaims }: SignProps) {
+export function Sign({ id, isHidden, hasWarning, showsClaims }: SignProps) {
   const { nodeOf, faceOf, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
   const { cells, badge, caption, isLeader, severity } = node.view;
   const valueOf = (key: string) =>
     isHidden ? undefined : cells.find(({ column }) => column === key)?.text.slice(key.length + 1);
+  const hasClaims = showsClaims && Object.keys(CLAIMANTS).some(valueOf);
   const food = !hasClaims && valueOf("y");
   return (
     <g opacity={node.status === "crashed" ? 0.5 : 1}>
