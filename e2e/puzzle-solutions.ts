@@ -66,7 +66,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Evict Thu, last read 1 back",
     "Evict Wed, last read 1 back",
   ],
-  "caching/gap": ["5.5", ["When the refill starts", "130 ms early"], "Test this start"],
+  "caching/gap": ["5.5", ["When the refill starts", "130 ms early"], "Run test"],
   "caching/race": ["3.5", ["When the set arrives", "65 ms"]],
   "cap/proof": ["2.4", "E: say Park", "E: wait", "A: refuse"],
   "causal-broadcast/shuffle": ["4.4", ["Tacos?", "#1"], ["Or sushi?", "#2"], ["Hungry!", "#3"]],

@@ -9,6 +9,7 @@ test.each([
   ["3-an-old-value-comes-late", 1.08, "cafeteria", "answers.0.dish", "soup"],
   ["3-an-old-value-comes-late", 1.15, "story", "3.verdict", "stale"],
   ["1-a-miss-and-a-hit", 1.05, "route", "answers.0.until", 1_090_000],
+  ["3-an-old-value-comes-late", 1.15, "numbered", "order.length", 4],
   ["4-a-lease", 1.015, "cafeteria", "kiosks.0.granted", 1],
   ["4-a-lease", 1.08, "cafeteria", "kiosks.0.lease", 1],
   ["4-a-lease", 1.08, "cafeteria", "validFrom", 2],
@@ -27,6 +28,7 @@ test.each([
   ["6-you-are-the-cache", 1, "cafeteria", "onMiss", "single-flight"],
   ["1-challenge", 1.5, "orders", "queries", 1],
   ["6-single-flight", 1.5, "crowd", "queries", 1],
+  ["6-single-flight", 1.5, "rush", "queries", 2],
 ])("%s at %d s: “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
 });

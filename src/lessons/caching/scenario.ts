@@ -14,11 +14,11 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
-import { cafeteria, orders, route } from "../../protocols/caching/cafeteria.ts";
+import { cafeteria, numbered, orders, route } from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
 import { evictGame, eviction, fullBoard } from "../../protocols/caching/eviction.ts";
 import { earlyRefresh, gap } from "../../protocols/caching/gap.ts";
-import { race } from "../../protocols/caching/race.ts";
+import { deleteFirst, policies, race, twoSetters } from "../../protocols/caching/sketches.ts";
 import { story } from "../../protocols/caching/story.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { database } from "../../protocols/caching/database.ts";
@@ -32,6 +32,7 @@ import {
   herd,
   hits,
   lifetimes,
+  noonRush,
   staleness,
   thousand,
 } from "../../protocols/caching/metrics.ts";
@@ -158,10 +159,15 @@ export const scenario = lesson({
     waits,
     story,
     race,
+    deleteFirst,
+    twoSetters,
+    policies,
     cafeteria,
     route,
+    numbered,
     orders,
     crowd,
+    noonRush,
     thousand,
     lifetimes,
     fullBoard,

@@ -6,6 +6,7 @@ import {
   type Illustration,
   type Micros,
   type NodeId,
+  type Settings,
   type VisualMetric,
 } from "#sdk";
 import { LEASE_TIMEOUT, type Cache } from "./cache.ts";
@@ -52,6 +53,8 @@ export interface Cafeteria {
   readonly loader: { readonly lease: number; readonly from: Micros; readonly until: Micros } | null;
   /** Every message of the latest read or write, if the picture should number them. */
   readonly route?: readonly Hop[];
+  /** The IDs of the messages that make up a race, in order, if the picture should number them. */
+  readonly order?: readonly number[];
 }
 
 export interface Hop {
@@ -96,18 +99,30 @@ interface Notes {
   /** The web servers whose last operation was a read that missed that write. */
   readonly behind: readonly NodeId[];
   readonly hops: readonly Hop[];
+  readonly order: readonly number[];
 }
 
 /** The most web servers that the picture has room for. */
 const SHOWN = 3;
 /** The most messages that one read or write needs if nothing fails. */
 const MAX_HOPS = 5;
+/** The four messages of the race between a reader and a writer. */
+const RACE = ["Query", "Update", "Delete", "Set"];
 const webs = nodeSelectors<WebServer>("client");
 const caches = nodeSelectors<Cache>("cache");
 
 /** Returns the dish on the database's disk. */
 export const dishOn = (disk: Readonly<Record<string, unknown>>): string =>
   String((disk["row"] as Database["row"] | undefined)?.value);
+
+export const rulesIn = (settings: Settings): Pick<Cafeteria, "policy" | "onMiss"> => ({
+  policy: settings.parameters["policy"] as Cafeteria["policy"],
+  onMiss: ruleOn(settings, SINGLE_FLIGHT)
+    ? "single-flight"
+    : ruleOn(settings, LEASE)
+      ? "lease"
+      : "query",
+});
 
 export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().defineMetric<Notes>({
   id: "cafeteria",
@@ -126,6 +141,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
     latest: null,
     behind: [],
     hops: [],
+    order: [],
   }),
   on: {
     call: (notes) => ({ ...notes, hops: [] }),
@@ -195,9 +211,13 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
       const dish = "value" in message ? String(message.value) : null;
       return [{ id: event.message, from: event.node!, to: event.peer!, type: message.type, dish }];
     });
-    return sent.length > 0
-      ? { ...notes, hops: [...notes.hops, ...sent].slice(0, MAX_HOPS) }
-      : notes;
+    if (sent.length === 0) return notes;
+    const racing = sent.filter(({ type }) => RACE.includes(type)).map(({ id }) => id);
+    return {
+      ...notes,
+      hops: [...notes.hops, ...sent].slice(0, MAX_HOPS),
+      order: [...notes.order, ...racing].slice(0, RACE.length),
+    };
   },
   read: () => [],
   figure(notes, world): Illustration<Cafeteria> | null {
@@ -246,12 +266,7 @@ export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().define
         kiosks,
         copy,
         isDirty: cache?.copy?.version === null,
-        policy: policy as Cafeteria["policy"],
-        onMiss: ruleOn(world.settings, SINGLE_FLIGHT)
-          ? "single-flight"
-          : ruleOn(world.settings, LEASE)
-            ? "lease"
-            : "query",
+        ...rulesIn(world.settings),
         refused,
         isWiped: notes.isWiped,
         isExpired: notes.isExpired,
@@ -280,5 +295,7 @@ const cafeteriaWith = (
 
 /** Draws the cafeteria with the whole route of the latest read or write. */
 export const route = cafeteriaWith("route", ({ hops }) => ({ route: hops }));
+/** Draws the cafeteria with the steps of a race numbered as they are in the table. */
+export const numbered = cafeteriaWith("numbered", ({ order }) => ({ order }));
 /** Draws the cafeteria with a count of the database's queries. */
 export const orders = cafeteriaWith("orders", ({ queries }) => ({ queries }));

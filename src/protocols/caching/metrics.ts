@@ -31,7 +31,7 @@ import {
   type VisualMetric,
 } from "#sdk";
 import { ttlIn, type Cache } from "./cache.ts";
-import { dishOn } from "./cafeteria.ts";
+import { dishOn, rulesIn, type Cafeteria } from "./cafeteria.ts";
 import { QUERY } from "./database.ts";
 import { staleRead, type logEvents } from "./text.ts";
 import { SINGLE_FLIGHT, type CachingMessage } from "./messages.ts";
@@ -278,7 +278,7 @@ export const hits = defineMetric<Reads>({
   },
 });
 
-export interface Crowd {
+export interface Crowd extends Pick<Cafeteria, "policy" | "onMiss"> {
   /** Where each web server's read is: waiting for the database, told to wait, or neither. */
   readonly places: readonly ("kitchen" | "board" | "hall")[];
   readonly copy: string | null;
@@ -304,6 +304,13 @@ const moveTo =
       ? rush
       : { ...rush, places: { ...rush.places, [node]: place } };
 
+const MOVES = {
+  Miss: moveTo("kitchen"),
+  Wait: moveTo("board"),
+  Hit: moveTo("hall"),
+  Row: moveTo("hall"),
+};
+
 /** Draws the stampede for the lesson's scenes. */
 export const crowd = defineMetric<Rush>({
   id: "crowd",
@@ -316,12 +323,7 @@ export const crowd = defineMetric<Rush>({
           ? rush
           : { ...rush, queries: rush.queries + 1, sent: [...rush.sent, time].slice(0, CROWD) },
     },
-    deliver: {
-      Miss: moveTo("kitchen"),
-      Wait: moveTo("board"),
-      Hit: moveTo("hall"),
-      Row: moveTo("hall"),
-    },
+    deliver: MOVES,
   },
   read: () => [],
   plots: ({ queries, sent }, { time }) => [
@@ -351,9 +353,21 @@ export const crowd = defineMetric<Rush>({
         copy: copy ? String(copy.value) : null,
         menu: dishOn(world.node("db").disk),
         queries: queries ?? 0,
+        ...rulesIn(world.settings),
       },
     };
   },
+});
+
+/** Draws the crowd for the final challenge, which counts every query that reaches the database. */
+export const noonRush = defineMetric<Rush>({
+  id: "rush",
+  start: () => ({ queries: 0, sent: [], places: {} }),
+  on: {
+    deliver: { ...MOVES, Query: (before) => ({ ...before, queries: (before.queries ?? 0) + 1 }) },
+  },
+  read: () => [],
+  figure: (state, world) => crowd.figure!(state, world),
 });
 
 /** The hits and the queries per 1,000 reads. */

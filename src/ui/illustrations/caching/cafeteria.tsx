@@ -232,7 +232,7 @@ function Picture(props: Props) {
     if (id !== "cache" && id !== "db") {
       const i = facts.kiosks.findIndex((one) => one.id === id);
       // A web server's two links end apart, and the last one's links stay clear of the kitchen's cart.
-      const shift = (other === "db" ? 8 : -8) - (isWide && i === 2 ? 24 : 0);
+      const shift = (other === "db" ? 8 : -8) - (i === 2 ? 24 : 0);
       return [xOf(i) + (facts.route ? 0 : shift), door];
     }
     if (track < 0) return [id === "db" ? kitchen.x : board.x + box.width, floor - box.height / 2];
@@ -357,13 +357,7 @@ function Picture(props: Props) {
       {facts.route ? (
         <Route hops={facts.route} messages={messages} portOf={spotOf} isWide={isWide} />
       ) : (
-        <Messages
-          facts={facts}
-          shown={shown}
-          portOf={portOf}
-          kitchenX={kitchen.x}
-          isWide={isWide}
-        />
+        <Messages facts={facts} shown={shown} portOf={portOf} width={width} />
       )}
     </>
   );

@@ -18,7 +18,17 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
+import { Signs, TtlBar } from "./parts/Plan.tsx";
+import {
+  Chalkboard,
+  Dish,
+  Flame,
+  Hall,
+  Kitchen,
+  QUERIES_PER_SLIP,
+  Slip,
+  Ticket,
+} from "./parts/Props.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 const SHIRTS = { board: "blue", kitchen: "purple" } as const;
@@ -27,14 +37,9 @@ const SWAMPED = 20;
 
 const inHall = (places: Crowd["places"]): number => places.filter((one) => one === "hall").length;
 
-function Picture({
-  facts: { places, copy, menu, queries },
-  width,
-  height,
-  time,
-  messages,
-}: PictureProps<Crowd>) {
-  const { nodeOf, dialFor, isForChild } = useEnvironment();
+function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) {
+  const { places, copy, menu, queries } = facts;
+  const { nodeOf, dialFor, isForChild, isChallenge, isPlanning } = useEnvironment();
   const timer = nodeOf("cache")?.timers[0];
   const hasRope = dialFor("set servers") !== null;
   const isTall = height > 300;
@@ -46,9 +51,9 @@ function Picture({
     ? { x: margin, y: box.height + 52, width: width - 2 * margin }
     : { x: box.width + 12, y: 12, width: width - 2 * box.width - 24 };
   const depth = height - floor.y - (hasRope ? 30 : 8);
-  /** Returns how far the first readers reach across the floor. */
-  const edgeOf = (count: number) => (floor.width * (count + 3)) / 110;
-  const size = Math.min(floor.width / 13, depth / 6);
+  /** Returns how far a crowd reaches across the floor. A small one gets more room for each reader. */
+  const edgeOf = (count: number) => 0.97 * floor.width * Math.sqrt((count + 2) / 102);
+  const size = Math.min((floor.width / 13) * Math.sqrt(100 / places.length), depth / 6);
   /** Returns how wide the mob at one place is. */
   const spanOf = (place: keyof typeof SHIRTS): number => {
     const columns = Math.ceil(places.filter((one) => one === place).length / 6);
@@ -66,7 +71,7 @@ function Picture({
     const rank = inHall(line.slice(0, Math.floor(i / 5))) + 0.5;
     const seat = (i % 5) + 5 * ((rank * line.length) / (inHall(line) || 1) - 0.5);
     const x = {
-      hall: spans.board + edgeOf(seat) * squeeze,
+      hall: spans.board + (edgeOf(places.length) * squeeze * (seat + 3)) / (places.length + 7),
       board: column,
       kitchen: floor.width - column,
     }[place];
@@ -79,7 +84,7 @@ function Picture({
     const [x, y] = along([margin + box.width / 2, box.y + box.height], [head.x, head.y], progress);
     return { id, value, x, y };
   });
-  const ropeAt = (count: number) => [floor.x + edgeOf(count + 4), floor.y + depth / 2] as const;
+  const ropeAt = (count: number) => [floor.x + edgeOf(count), floor.y + depth / 2] as const;
   const reader = isForChild ? "kid" : "web server";
   const isSwamped = counts.kitchen > SWAMPED;
   const holder = counts.board > 0 && isTall && heads.find(({ place }) => place === "kitchen");
@@ -95,7 +100,7 @@ function Picture({
         {copy ? (
           <Dish dish={copy} size={dish} x={-0.35 * dish} y={8} />
         ) : (
-          <Text y={8} text={isForChild ? "empty" : "expired"} size={label.size} />
+          <Text y={8} text={isForChild || isChallenge ? "empty" : "expired"} size={label.size} />
         )}
         {copy && timer && (
           <Explained
@@ -113,7 +118,7 @@ function Picture({
         mood={isSwamped ? "sad" : queries > 1 ? "worried" : "happy"}
       >
         <Dish dish={menu} size={dish} x={-0.18 * box.width} y={8} />
-        {Array.from({ length: queries > 0 ? Math.min(30, Math.ceil(queries / 4)) : 0 }, (_, i) => (
+        {Array.from({ length: Math.min(30, Math.ceil(queries / QUERIES_PER_SLIP)) }, (_, i) => (
           <At
             key={i}
             x={box.width * (0.11 * (i % 5) - 0.38)}
@@ -205,6 +210,10 @@ function Picture({
           look="solid"
         />
       )}
+      <At x={margin + 12} y={box.y + box.height - label.size - 6}>
+        <TtlBar width={box.width - 32} size={width > 500 ? 17 : 13} />
+      </At>
+      {isPlanning && <Signs facts={facts} width={width} y={floor.y + depth / 2} />}
       {hasRope && (
         <>
           <path
@@ -231,6 +240,6 @@ export default {
     [720, 190],
     [360, 170],
   ],
-  describe: ({ facts }) => `Queries since the copy expired: ${facts.queries}.`,
+  describe: ({ facts }) => `Queries from the crowd: ${facts.queries}.`,
   Picture,
 } satisfies Drawing<Crowd>;

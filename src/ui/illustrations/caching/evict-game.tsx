@@ -16,36 +16,86 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button } from "../kit/Button.tsx";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
-import { DISHES, GOAL, ROUNDS, serve, type Game } from "./parts/serve.ts";
+import { DISHES, GOAL, missesOfLru, ROUNDS, serve, type Game } from "./parts/serve.ts";
 
 const VERDICTS = {
   repeats: { won: "You matched\nLRU!", lost: "LRU did\nbetter." },
   loop: { won: "You beat\nLRU!", lost: "Who comes\nback last?" },
 };
 
-/** Draws the reads so far, and hides the ones to come. */
-function History({ game, width }: { readonly game: Game; readonly width: number }) {
+interface ScoreProps {
+  readonly name: string;
+  readonly game: Game;
+  readonly misses: readonly number[];
+  readonly step: number;
+  readonly size: number;
+}
+
+/** Draws one player's misses so far, with a mark under each read. */
+function Score({ name, game: { reads, next }, misses, step, size }: ScoreProps) {
+  const count = misses.filter((i) => i <= next).length;
+  return (
+    <>
+      <Text
+        x={2}
+        anchor="start"
+        text={`${name}: ${count} ${count === 1 ? "miss" : "misses"}`}
+        size={size}
+      />
+      {reads.map(
+        (_, i) =>
+          i >= misses[0]! &&
+          i <= next && (
+            <Explained
+              key={i}
+              as={
+                misses.includes(i)
+                  ? "Miss: the menu wasn’t in the cache"
+                  : "Hit: the menu was in the cache"
+              }
+            >
+              <Mark
+                kind={misses.includes(i) ? "cross" : "check"}
+                x={step * (i + 0.5)}
+                size={size + 4}
+              />
+            </Explained>
+          ),
+      )}
+    </>
+  );
+}
+
+/** Draws the reads so far above the learner's and LRU's scores, and hides the reads to come. */
+function History({
+  game,
+  start,
+  width,
+  size,
+}: Pick<ScoreProps, "game" | "size"> & { readonly start: Game; readonly width: number }) {
   const step = (width - 24) / game.reads.length;
-  return game.reads.map((day, i) => (
-    <At key={i} x={12 + step * (i + 0.5)}>
-      {i > game.next ? (
-        <Mark kind="unknown" size={0.5 * step} />
-      ) : (
-        <Dish dish={DISHES[day]} size={0.95 * step} />
-      )}
-      {i >= game.misses[0]! && i <= game.next && (
-        <Explained
-          as={
-            game.misses.includes(i)
-              ? "Miss: the menu wasn’t in the cache"
-              : "Hit: the menu was in the cache"
-          }
-        >
-          <Mark kind={game.misses.includes(i) ? "cross" : "check"} y={0.5 * step + 10} />
-        </Explained>
-      )}
+  const row = { game, step, size };
+  return (
+    <At x={12}>
+      {game.reads.map((day, i) => (
+        <At key={i} x={step * (i + 0.5)}>
+          {i > game.next ? (
+            <Mark kind="unknown" size={0.5 * step} />
+          ) : (
+            <Dish dish={DISHES[day]} size={0.95 * step} />
+          )}
+        </At>
+      ))}
+      <g aria-live="polite">
+        <At y={0.45 * step + 14}>
+          <Score name="You" misses={game.misses} {...row} />
+        </At>
+        <At y={0.45 * step + size + 22}>
+          <Score name="LRU" misses={missesOfLru(start)} {...row} />
+        </At>
+      </g>
     </At>
-  ));
+  );
 }
 
 function Student({
@@ -93,7 +143,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const isLoop = game.reads === ROUNDS[1].reads;
   const isWon = game.next === game.reads.length && game.misses.length <= GOAL;
   const action = isWon && !isLoop ? "Round 2" : "Start over";
-  const board = { x: 0.025 * width, y: 12, width: 0.67 * width, height: 0.48 * height };
+  const board = { x: 0.025 * width, y: 12, width: 0.67 * width, height: 0.45 * height };
   const [size, text] = [0.135 * width, width > 500 ? 19 : 13];
   return (
     <>
@@ -129,28 +179,26 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       <Chip
         x={14}
-        y={0.62 * height}
+        y={0.585 * height}
         anchor="start"
         text={isLoop ? "Round 2: the reads go in a loop" : "Round 1: the reads, oldest first"}
         size={text}
         hue="gray"
       />
       <Cheer when={isWon && isLoop} />
-      <ExampleTag x={width - 12} y={0.62 * height} anchor="end" size={13} />
-      <At y={0.73 * height}>
-        <History game={game} width={width} />
+      <ExampleTag x={width - 12} y={0.585 * height} anchor="end" size={13} />
+      <At y={0.68 * height}>
+        <History game={game} start={ROUNDS[isLoop ? 1 : 0]} width={width} size={text} />
       </At>
-      <g aria-live="polite">
-        <Chip
-          x={14}
-          y={height - 28}
-          anchor="start"
-          text={`Your misses: ${game.misses.length} (goal: ${GOAL})`}
-          size={text + 2}
-          hue={game.misses.length > GOAL ? "bad" : "good"}
-        />
-      </g>
-      <At x={width - 64} y={height - 28}>
+      <Chip
+        x={14}
+        y={height - 24}
+        anchor="start"
+        text={`Goal: ${GOAL} misses or fewer`}
+        size={text}
+        hue={game.misses.length > GOAL ? "bad" : isWon ? "good" : "gray"}
+      />
+      <At x={width - 64} y={height - 24}>
         <Button
           label={action}
           width={104}

@@ -6,6 +6,7 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   ExampleTag,
   Panel,
   Person,
@@ -13,11 +14,11 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Button } from "../kit/Button.tsx";
+import { Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
+import { Dish, Hall, Kitchen, QUERIES_PER_SLIP, Slip } from "./parts/Props.tsx";
 import { AVERAGE, RECENT_REFILLS, SLOWEST, verdictOn } from "./parts/refill.ts";
 
 /** Time is counted in columns. Each lasts 10 ms and has ten reads. */
@@ -42,7 +43,7 @@ function Readers({ expires, columns, empty, dx }: ReadersProps) {
       <At key={i} x={dx * (i + 0.5)} y={dx * ((i % 2) - 0.5)}>
         <Person
           look={i}
-          size={1.7 * dx}
+          size={1.5 * dx}
           mood={isMiss ? "worried" : "happy"}
           shirt={isMiss ? "purple" : "green"}
         />
@@ -73,6 +74,11 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
     [start, (column) => setPlan({ lead: expires - column, isTested: false })],
     (column) => `${10 * (expires - column)} ms early`,
   );
+  const misses = READS * empty;
+  const queries = misses + Number(lead > 0);
+  const cause = !isMovable
+    ? "1,000 reads/s\n× 0.1 s"
+    : `${lead > 0 ? "1 refill\n+ " : ""}${misses} misses`;
   const kind = isWide ? `${isTested ? "slowest" : "average"}: ` : "";
   return (
     <>
@@ -122,12 +128,10 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
       )}
       {empty > 0 && (
         <>
-          <Panel
-            x={xOf(expires)}
-            y={0.405 * height}
-            width={dx * empty}
-            height={0.19 * height}
-            hue="purple"
+          <path
+            d={`M${xOf(expires)} ${0.57 * height} V${0.595 * height} h${dx * empty} V${0.57 * height}`}
+            strokeWidth={4}
+            style={{ fill: "none", stroke: color("purple") }}
           />
           <Arrow
             from={[xOf(expires + empty / 2), 0.595 * height]}
@@ -148,11 +152,11 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
         isDown={false}
         mood={empty > 0 ? "worried" : "happy"}
       >
-        {Array.from({ length: 1 + empty }, (_, i) => (
+        {Array.from({ length: Math.ceil(queries / QUERIES_PER_SLIP) }, (_, i) => (
           <Slip
             key={i}
             x={0.1 * kitchen.width * (1.05 * (i % 5) - 3.9)}
-            y={height * (0.085 - 0.055 * Math.floor(i / 5))}
+            y={height * (0.085 - 0.022 * Math.floor(i / 5))}
             size={1.7 * size}
           />
         ))}
@@ -172,20 +176,24 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
       />
       {isMovable && !isTested ? (
         <At x={0.2 * width} y={0.84 * height}>
-          <Button
-            label="Test this start"
-            width={0.34 * width}
-            height={4 * size}
-            onPress={() => setPlan({ lead, isTested: true })}
-          >
-            <Text text={`Test starting\n${10 * lead} ms early`} size={size + 1} />
-          </Button>
+          <Text y={-1.5 * size} text={`Start ${10 * lead} ms early`} size={size} />
+          <Pressable label="Run test" onPress={() => setPlan({ lead, isTested: true })}>
+            <rect x={-0.15 * width} y={-4} width={0.3 * width} height={48} fill="transparent" />
+            <Chip
+              y={20}
+              width={0.28 * width}
+              text="Run test"
+              hue="blue"
+              look="solid"
+              size={size + 7}
+            />
+          </Pressable>
         </At>
       ) : (
         <Chip
           x={0.19 * width}
           y={0.84 * height}
-          text={`1 ${lead > 0 ? "refill" : "first miss"}\n+ ${READS * empty} ${lead > 0 ? "misses" : "more"}\n= ${1 + READS * empty} ${empty > 0 ? "queries" : "query"}`}
+          text={`${cause}\n= ${queries} ${queries > 1 ? "queries" : "query"}`}
           hue={empty > 0 ? "purple" : verdict === "early" ? "gray" : "good"}
           look="solid"
           size={size + 2}
@@ -204,6 +212,6 @@ export default {
   describe: ({ facts }) =>
     facts.isMovable
       ? `${RECENT}. You choose how long before the copy expires the next one starts.`
-      : "During a refill of 0.1 seconds, 100 more reads miss.",
+      : "During a refill of 0.1 seconds, 100 reads miss.",
   Picture,
 } satisfies Drawing<Gap>;

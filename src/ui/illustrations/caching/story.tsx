@@ -1,52 +1,64 @@
-/** A table with a column for each step. It shows what the cache and the database hold afterward. */
+/** A table with a column for each step. It shows what the cache, the database, and a slow reader hold afterward. */
 import type { Step } from "../../../protocols/caching/story.ts";
-import { At, Chip, color, SCENERY, Text, tint, type Drawing } from "../kit/index.ts";
+import { At, Chip, color, SCENERY, Text, tint, type Drawing, type Hue } from "../kit/index.ts";
 import type { PictureProps } from "../kit/index.ts";
+import { Flies } from "./parts/Flies.tsx";
 import { Burst, Dish } from "./parts/Props.tsx";
 
 const VERBS = { Query: "asks", Write: "writes", Delete: "deletes", Set: "sets", Crash: "crashes" };
 const HUES = { stale: "bad", refused: "good", dirty: "warning" } as const;
 const HEADER = 38;
 
+/** Returns the answer to the table's first query at each step, until it reaches the cache. */
+function answersIn(steps: readonly Step[]): (string | undefined)[] {
+  const [first] = steps;
+  if (first?.kind !== "Query") return [];
+  const end = steps.findIndex(({ kind, by }) => kind === "Set" && by === first.by);
+  return steps.map((_, i) => (end < 0 || i <= end ? first.menu : undefined));
+}
+
 function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>) {
   const [names, size] = width > 500 ? [110, 16] : [72, 13];
-  const [column, row] = [(width - names - 4) / 4, (height - HEADER - 2) / 2];
-  const [board, kitchen] = [HEADER + row / 2, HEADER + 1.5 * row];
-  const dish = Math.min(58, 0.85 * row);
+  const answers = answersIn(steps);
+  const rows: [string, Hue][] = [
+    ["cache", "green"],
+    ["db", "blue"],
+  ];
+  if (answers.length > 0) rows.push([`${steps[0]!.by}’s\nanswer`, "orange"]);
+  const [column, row] = [(width - names - 4) / 4, (height - HEADER - 2) / rows.length];
+  const [board, kitchen, hand] = [HEADER + row / 2, HEADER + 1.5 * row, HEADER + 2.5 * row];
+  const dish = Math.min(58, 0.9 * row);
   return (
     <>
-      {(["cache", "db"] as const).map((id, i) => (
+      {rows.map(([id, hue], i) => (
         <At key={id} y={HEADER + i * row}>
-          <rect
-            y={1}
-            width={width}
-            height={row - 2}
-            rx={8}
-            style={{ fill: tint(i ? "blue" : "green") }}
-          />
+          <rect y={1} width={width} height={row - 2} rx={8} style={{ fill: tint(hue) }} />
           <Text x={names / 2} y={row / 2} text={id} size={size} />
         </At>
       ))}
       {steps.map(({ kind, by, copy, menu, verdict }, i) => {
-        const isAtDatabase = kind === "Query" || (kind === "Write" && verdict !== "dirty");
+        const answer = answers[i];
         return (
           <At key={i} x={names + column * (i + 0.5)}>
             <Text y={20} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={Math.min(14, size)} />
-            <rect
-              x={3 - column / 2}
-              y={HEADER + (isAtDatabase ? row : 0) + 3}
-              width={column - 6}
-              height={row - 6}
-              rx={7}
-              strokeWidth={2}
-              style={{ fill: SCENERY.paper, stroke: color(verdict ? HUES[verdict] : "gray") }}
-            />
+            {verdict && (
+              <rect
+                x={3 - column / 2}
+                y={HEADER + 2}
+                width={column - 6}
+                height={row - 4}
+                rx={7}
+                strokeWidth={2}
+                style={{ fill: SCENERY.paper, stroke: color(HUES[verdict]) }}
+              />
+            )}
             {copy && <Dish y={board} dish={copy} size={dish} />}
             {kind === "Crash" && <Burst y={board} size={0.8 * dish} />}
             {!copy && !verdict && kind !== "Crash" && (
               <Text y={board} text="empty" size={size} weight={500} />
             )}
-            {verdict && (
+            {verdict === "stale" && <Flies y={board} size={dish} />}
+            {verdict && verdict !== "stale" && (
               <Chip
                 x={copy && width > 500 ? 44 : 0}
                 y={board + (copy ? (width > 500 ? 19 - row / 2 : row / 2 - 13) : 0)}
@@ -57,6 +69,8 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
               />
             )}
             {menu && <Dish y={kitchen} dish={menu} size={dish} />}
+            {answer && <Dish y={hand} dish={answer} size={dish} />}
+            {answer && answer !== menu && <Flies y={hand} size={dish} />}
           </At>
         );
       })}

@@ -1,9 +1,9 @@
 import type { Cafeteria } from "../../../../protocols/caching/cafeteria.ts";
-import { At, Chip, EDGE, Explained, hueOf, SCENERY, Text, Timer } from "../../kit/index.ts";
+import { At, EDGE, Explained, SCENERY, Text, Timer } from "../../kit/index.ts";
 import { Flies } from "./Flies.tsx";
 import { Dish } from "./Props.tsx";
 
-/** Draws the oldest answer that's waiting to leave, on a cart if there's room. The origin is the kitchen's bottom right. */
+/** Draws the oldest answer that's waiting to leave, on a cart. The origin is the kitchen's bottom right. */
 export function Answers({
   facts: { answers, menu, policy },
   time,
@@ -16,29 +16,25 @@ export function Answers({
   const [answer] = answers;
   if (!answer) return null;
   const isStale = answer.dish !== menu;
-  const label = {
-    text:
-      answers.length > 1 ? `${answers.length} ${isWide ? "answers" : "ready"}` : `for ${answer.to}`,
-    hue: hueOf(answer.dish),
-  };
+  const label = answers.length > 1 ? `${answers.length} answers` : `for ${answer.to}`;
   // The space between the chalkboard and the kitchen is free unless they have a link.
   const isCentered = isWide && policy === "cache-aside";
-  const corner = isWide ? { x: -26, y: 40 } : { x: -11, y: 16 };
-  const timer = isWide ? { x: -62, y: -10 } : { x: 0, y: 23 };
+  const corner = isWide ? { x: -26, y: 40 } : { x: -31, y: 20 };
+  const timer = isWide ? { x: -62, y: -10 } : { x: -29, y: -3 };
+  const [dish, half, top, tall] = isWide ? [60, 45, 21, 40] : [32, 36, 12, 35];
   return (
     <At {...(isCentered ? { x: -336, y: -78, scale: 1.25 } : corner)}>
       <Explained
         as="Slow answer: already looked up, but not sent yet"
         forChild="Slow answer: the cook hasn’t handed it over yet"
       >
-        {isWide && (
-          <g strokeWidth={2} style={{ fill: SCENERY.metal, stroke: EDGE }}>
-            <rect x={-45} y={21} width={90} height={40} rx={4} />
-            <circle cx={-26} cy={66} r={6} />
-            <circle cx={26} cy={66} r={6} />
-          </g>
-        )}
-        <Dish dish={answer.dish} size={isWide ? 60 : 23} />
+        <g strokeWidth={2} style={{ fill: SCENERY.metal, stroke: EDGE }}>
+          <rect x={-half} y={top} width={2 * half} height={tall} rx={4} />
+          {[-0.58, 0.58].map((side) => (
+            <circle key={side} cx={side * half} cy={top + tall + dish / 12} r={half / 7.5} />
+          ))}
+        </g>
+        <Dish dish={answer.dish} size={dish} />
       </Explained>
       <Explained
         as="Query timer: how long until the database answers"
@@ -51,16 +47,12 @@ export function Answers({
           left={(answer.until - time) / (answer.until - answer.from)}
         />
       </Explained>
-      {isWide ? (
-        <Text
-          y={41}
-          text={isStale ? `${label.text},\nnow stale` : label.text}
-          size={isStale ? 13 : 15}
-        />
-      ) : (
-        <Chip x={-12} anchor="end" {...label} look="open" size={13} />
-      )}
-      {isWide && isStale && <Flies size={60} y={0} />}
+      <Text
+        y={top + tall / 2}
+        text={isStale ? `${label},\nnow stale` : label}
+        size={isStale || !isWide ? 13 : 15}
+      />
+      {isStale && <Flies size={dish} y={0} />}
     </At>
   );
 }

@@ -8,18 +8,20 @@ import {
   Envelope,
   Explained,
   hueOf,
-  SURFACE,
   Token,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { Flies } from "./Flies.tsx";
 import { Dish, Ticket } from "./Props.tsx";
 
 /** The labels of the acknowledgments that get no arrow, unless they're lost. */
 const ACKS = ["written", "deleted"];
 /** The distance that two labels need between their centers. */
 const ROOM = 125;
+/** The width that the cart takes at the right edge of a phone's floor. */
+const CART = 70;
 
 const CHILD_LABELS: Readonly<Record<string, string>> = {
   "get menu": "Lunch?",
@@ -35,6 +37,7 @@ const placeOf = ({ fate, progress }: Traveler): number =>
   fate === "flying" ? 0.3 + 0.4 * progress : 0.5;
 const pairOf = ({ from, to }: Traveler): string => [from, to].toSorted().join();
 const isWebServer = (id: string): boolean => id !== "cache" && id !== "db";
+const isLevel = ({ from, to }: Traveler): boolean => !isWebServer(from) && !isWebServer(to);
 
 /** Picks the last two messages that `viewer` knows about, on different links. A lost reply stays in view. */
 export function latestOf(messages: readonly Traveler[], viewer: string | null): Traveler[] {
@@ -57,8 +60,7 @@ interface Props {
   readonly shown: readonly Traveler[];
   /** Returns where the link between two nodes meets the first one. */
   readonly portOf: (id: string, other: string) => Point;
-  readonly kitchenX: number;
-  readonly isWide: boolean;
+  readonly width: number;
 }
 
 interface AcknowledgmentsProps extends Pick<Props, "portOf"> {
@@ -86,22 +88,25 @@ export function Acknowledgments({ messages, viewer, portOf }: AcknowledgmentsPro
     });
 }
 
-/** Draws each message as an arrow with its dish and its lease. Clicks pass through to the links. */
-export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
+/** Draws each message as an arrow with its dish and its lease beside its label. Clicks pass through to the links. */
+export function Messages({ facts, shown, portOf, width }: Props) {
+  const isWide = width > 500;
   const { isForChild, isLab, you, measure } = useEnvironment();
-  const { refused, kiosks, answers } = facts;
+  const { refused, kiosks, answers, order = [] } = facts;
   // The lab can be paused at any moment, so it checks where the labels are right now.
   const middles = shown.map(
     (one) =>
       along(portOf(one.from, one.to), portOf(one.to, one.from), isLab ? placeOf(one) : 0.5)[0],
   );
-  const isCrowded = shown.length > 1 && Math.abs(middles[0]! - middles[1]!) <= ROOM;
-  // Of two crossing arrows, only a lost reply stays. The labels then move apart.
-  const isSpread = isCrowded && ACKS.includes(shown[0]!.label);
+  const isCrowded =
+    shown.length > 1 && !shown.some(isLevel) && Math.abs(middles[0]! - middles[1]!) <= ROOM;
+  // Of two close arrows, the older one stays only if it's a lost reply or part of a race. One label then moves up.
+  const isSpread = isCrowded && (ACKS.includes(shown[0]!.label) || order.length > 0);
   const drawn = isCrowded && !isSpread ? shown.slice(-1) : shown;
+  const limit = width - (!isWide && answers.length > 0 ? CART : 0);
   const isRefused = ({ from, fate, label }: Traveler): boolean =>
     from === refused?.by && fate === "arrived" && label.startsWith("set");
-  const [size, font] = isWide ? [48, 16] : [30, 13];
+  const [size, font] = isWide ? [44, 16] : [28, 13];
   return (
     <g pointerEvents="none">
       {drawn.map((one) => (
@@ -116,19 +121,17 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
             width={3.5}
             isDashed={one.fate === "flying"}
             isLost={one.fate === "lost" || isRefused(one)}
-            progress={one.fate === "lost" ? one.progress : 1}
+            progress={one.fate === "lost" ? Math.min(0.75, one.progress) : 1}
           />
         </Explained>
       ))}
-      {drawn.map((one) => {
+      {drawn.map((one, i) => {
         const { id, from, to, fate, label, value } = one;
         const [start, end] = [portOf(from, to), portOf(to, from)];
-        // On a phone, the last web server's path to the kitchen passes a waiting answer, so its label stays below that.
-        const isByAnswer = !isWide && answers.length > 0 && Math.min(start[0], end[0]) > kitchenX;
-        const apart = ACKS.includes(label) ? 0.2 : isWide ? 0.25 : 0.18;
-        const low = isSpread ? apart : isByAnswer ? 0.65 : null;
-        const usual = placeOf(one);
-        const [x, y] = along(start, end, low === null ? usual : isWebServer(to) ? low : 1 - low);
+        const isLeft = drawn.length > 1 && middles[i]! < middles[1 - i]!;
+        const low = isLeft ? 0.3 : 0.72;
+        const place = isSpread ? (isWebServer(to) ? low : 1 - low) : placeOf(one);
+        const [middle, y] = along(start, end, place);
         const isSetting = fate === "flying" && label.startsWith("set");
         const isGranting = fate === "flying" && label.startsWith("miss") && drawn.length === 1;
         const lease = isRefused(one)
@@ -137,31 +140,53 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
             ? kiosks.find((kiosk) => kiosk.id === to)?.granted
             : isSetting && kiosks.find((kiosk) => kiosk.id === from)?.lease;
         // On a phone, only a dish fits between the chalkboard and the kitchen.
-        const isTight = !isWide && !isWebServer(from) && !isWebServer(to);
-        const isLostReply = ACKS.includes(label);
-        const words = isLostReply
+        const isTight = !isWide && isLevel(one);
+        const step = order.includes(id) && !isForChild ? `${order.indexOf(id) + 1}. ` : "";
+        const words = ACKS.includes(label)
           ? "reply lost"
-          : isRefused(one)
-            ? "refused"
-            : isForChild
-              ? forChild(label)
-              : label;
+          : isForChild
+            ? forChild(label)
+            : step + label;
+        const hasLabel = !value || !(isForChild || isTight);
+        const half = hasLabel ? measure(words, font) / 2 + 7 : 0;
+        const x = Math.max(half, Math.min(middle, limit - half));
+        // A dish goes on the side that faces away from the other label, if it fits there.
+        const side = (isLeft && x > half + size) || x + half + size > limit ? -1 : 1;
+        const dish = !hasLabel
+          ? { x: 0, y: 0 }
+          : isLevel(one)
+            ? { x: 0, y: -0.8 * size }
+            : { x: side * (half + size / 2 + 2), y: -3 };
+        const reach = Math.abs(dish.x) + size / 2;
+        const ticketX = !value
+          ? half + 26
+          : isWide && hasLabel
+            ? -side * (half + 26)
+            : side * (reach + 26);
+        const isStale =
+          !you &&
+          facts.policy === "cache-aside" &&
+          value !== facts.menu &&
+          !label.startsWith("write");
         return (
           // A new key keeps the label from gliding backward when its message arrives.
-          <At key={`${id} ${fate}`} x={x} y={y}>
+          <At key={`${id} ${fate}`} x={x} y={isLevel(one) && fate === "lost" ? y - 24 : y}>
             <g pointerEvents={isSetting && you === "cache" ? "auto" : undefined}>
               <Token
                 choices={isSetting ? ["Store it", "Refuse it"] : []}
-                x={-size - 6}
-                y={-0.9 * size}
-                width={2 * size + 42}
-                height={1.3 * size + 15}
+                x={side < 0 ? -reach - 4 : -half - 4}
+                y={-size / 2 - 6}
+                width={half + reach + 8}
+                height={size + 8}
               >
-                {value && <circle cy={-0.3 * size} r={0.56 * size} style={{ fill: SURFACE }} />}
-                {value && <Dish dish={value} size={size} y={-0.3 * size} />}
-                {(!value || !(isForChild || isTight)) && (
+                {value && (
+                  <At {...dish}>
+                    <Dish dish={value} size={size} />
+                    {isStale && <Flies size={0.85 * size} y={0} />}
+                  </At>
+                )}
+                {hasLabel && (
                   <Chip
-                    y={value ? 0.36 * size : 0}
                     text={words}
                     hue={fate === "lost" ? "bad" : value ? hueOf(value) : "blue"}
                     look="solid"
@@ -169,12 +194,7 @@ export function Messages({ facts, shown, portOf, kitchenX, isWide }: Props) {
                   />
                 )}
                 {typeof lease === "number" && (
-                  <Ticket
-                    x={isGranting ? measure(words, font) / 2 + 32 : size + 6}
-                    y={isGranting ? 0 : -0.36 * size}
-                    number={lease}
-                    isRevoked={isRefused(one)}
-                  />
+                  <Ticket x={ticketX} number={lease} isRevoked={isRefused(one)} />
                 )}
               </Token>
             </g>

@@ -47,8 +47,41 @@ export function TtlBar({ width, size }: { readonly width: number; readonly size:
   );
 }
 
+type Plan = Pick<Cafeteria, "policy" | "onMiss">;
+
+/** Draws a sign for each rule, at the two sides of the floor. */
+export function Signs({
+  facts,
+  width,
+  y,
+}: {
+  readonly facts: Plan;
+  readonly width: number;
+  readonly y: number;
+}) {
+  const isWide = width > 500;
+  const [half, tall, size] = isWide ? [96, 70, 17] : [48, 50, 13];
+  const signs = [
+    { label: "miss", title: "On a miss", rule: facts.onMiss, x: half + size - 6 },
+    { label: "policy", title: "On a write", rule: facts.policy, x: width - half - size + 6 },
+  ];
+  const area = { x: -half, y: -tall / 2, width: 2 * half, height: tall };
+  return signs.map(({ label, title, rule, x }) => (
+    <At key={label} x={x} y={y}>
+      <Panel {...area} />
+      <Clickable subject={{ type: "choice", label }} {...area}>
+        {isWide && <Emblem name={SIGNS[rule][1]} x={34 - half} size={46} />}
+        <At x={isWide ? 28 : 0}>
+          <Text y={-0.7 * size} text={title} size={size} weight={500} />
+          <Text y={0.7 * size} text={SIGNS[rule][0]} size={size} />
+        </At>
+      </Clickable>
+    </At>
+  ));
+}
+
 interface RulesProps {
-  readonly facts: Cafeteria;
+  readonly facts: Plan;
   readonly width: number;
   /** The bottom right corner of the chalkboard, and the top of the web server that writes. */
   readonly corner: Point;
@@ -56,14 +89,9 @@ interface RulesProps {
 }
 
 /** Draws the two signs on the floor, with a write's two steps between them. */
-export function Rules({
-  facts: { policy, onMiss },
-  width,
-  corner: [edge, floor],
-  writer,
-}: RulesProps) {
-  const isWide = width > 500;
-  const [half, tall, size] = isWide ? [96, 70, 17] : [48, 50, 13];
+export function Rules({ facts, width, corner: [edge, floor], writer }: RulesProps) {
+  const { policy } = facts;
+  const size = width > 500 ? 17 : 13;
   const cache: Point = [0.75 * edge, floor + 4];
   const database: Point = [width - cache[0], floor + 4];
   const steps: readonly (readonly [Point, Point, string])[] =
@@ -80,11 +108,6 @@ export function Rules({
             policy === "write-back" ? "2. save\nlater" : "2. save\nnow",
           ],
         ];
-  const signs = [
-    { label: "miss", title: "On a miss", rule: onMiss, x: half + size - 6 },
-    { label: "policy", title: "On a write", rule: policy, x: width - half - size + 6 },
-  ];
-  const area = { x: -half, y: -tall / 2, width: 2 * half, height: tall };
   return (
     <>
       {steps.map(([from, to, text]) => {
@@ -102,18 +125,7 @@ export function Rules({
           </g>
         );
       })}
-      {signs.map(({ label, title, rule, x }) => (
-        <At key={label} x={x} y={(floor + writer[1]) / 2 + 6}>
-          <Panel {...area} />
-          <Clickable subject={{ type: "choice", label }} {...area}>
-            {isWide && <Emblem name={SIGNS[rule][1]} x={34 - half} size={46} />}
-            <At x={isWide ? 28 : 0}>
-              <Text y={-0.7 * size} text={title} size={size} weight={500} />
-              <Text y={0.7 * size} text={SIGNS[rule][0]} size={size} />
-            </At>
-          </Clickable>
-        </At>
-      ))}
+      <Signs facts={facts} width={width} y={(floor + writer[1]) / 2 + 6} />
     </>
   );
 }

@@ -196,6 +196,8 @@ export function Flame({ size, ...spot }: Spot & { size: number }) {
   );
 }
 
+/** In a stampede, each order slip stands for this many queries. */
+export const QUERIES_PER_SLIP = 4;
 const MOST_SLIPS = 6;
 
 /** Draws the first few order slips and the query count. The origin is the kitchen's bottom left. */

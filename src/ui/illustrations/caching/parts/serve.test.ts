@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { GOAL, ROUNDS, serve, type Game } from "./serve.ts";
+import { GOAL, missesOfLru, ROUNDS, serve, type Game } from "./serve.ts";
 
 function missesWith(start: Game, pick: (game: Game) => number): number {
   let game = start;
@@ -7,21 +7,18 @@ function missesWith(start: Game, pick: (game: Game) => number): number {
   return game.misses.length;
 }
 
-const byLastRead =
-  (choose: (...indexes: number[]) => number) =>
-  ({ reads, slots, next }: Game): number => {
-    const lastReads = slots.map((day) => reads.lastIndexOf(day, next));
-    return lastReads.indexOf(choose(...lastReads));
-  };
-const [leastRecent, mostRecent] = [byLastRead(Math.min), byLastRead(Math.max)];
+function mostRecent({ reads, slots, next }: Game): number {
+  const lastReads = slots.map((day) => reads.lastIndexOf(day, next));
+  return lastReads.indexOf(Math.max(...lastReads));
+}
 
 test("LRU meets the goal, and evicting in turn doesn't", () => {
-  expect(missesWith(ROUNDS[0], leastRecent)).toBe(GOAL);
+  expect(missesOfLru(ROUNDS[0])).toHaveLength(GOAL);
   expect(missesWith(ROUNDS[0], ({ misses }) => (misses.length - 1) % 3)).toBeGreaterThan(GOAL);
 });
 
 test("in a loop, LRU misses every read, and evicting the most recent menu meets the goal", () => {
   const loop = ROUNDS[1];
-  expect(missesWith(loop, leastRecent)).toBe(loop.reads.length - loop.next);
+  expect(missesOfLru(loop)).toHaveLength(loop.reads.length - loop.next);
   expect(missesWith(loop, mostRecent)).toBe(GOAL);
 });

@@ -40,3 +40,11 @@ export function serve(game: Game, slot: number): Game {
     evicted: game.slots[slot]!,
   };
 }
+
+/** Returns the indexes of the reads that LRU misses in the rest of a game. */
+export function missesOfLru(game: Game): readonly number[] {
+  const { reads, slots, next } = game;
+  if (next === reads.length) return game.misses;
+  const lastReads = slots.map((day) => reads.lastIndexOf(day, next));
+  return missesOfLru(serve(game, lastReads.indexOf(Math.min(...lastReads))));
+}
