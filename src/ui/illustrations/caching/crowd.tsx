@@ -206,7 +206,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
           anchor="end"
           {...label}
           text={`${queries} ${queries === 1 ? "query" : "queries"}${isTall ? " sent" : ""}`}
-          hue={queries > 1 ? "bad" : "good"}
+          hue={queries > (isChallenge ? SWAMPED : 1) ? "bad" : "good"}
           look="solid"
         />
       )}

@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Explained,
   Mark,
+  Panel,
   Person,
   Text,
   type Drawing,
@@ -86,11 +87,12 @@ function History({
           )}
         </At>
       ))}
+      <Panel x={-6} y={0.45 * step + 10 - 0.6 * size} width={width - 12} height={2.2 * size + 20} />
       <g aria-live="polite">
-        <At y={0.45 * step + 14}>
+        <At y={0.45 * step + 16}>
           <Score name="You" misses={game.misses} {...row} />
         </At>
-        <At y={0.45 * step + size + 22}>
+        <At y={0.45 * step + size + 24}>
           <Score name="LRU" misses={missesOfLru(start)} {...row} />
         </At>
       </g>

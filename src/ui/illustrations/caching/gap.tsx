@@ -176,7 +176,7 @@ function Picture({ facts: { isMovable }, width, height }: PictureProps<Gap>) {
       />
       {isMovable && !isTested ? (
         <At x={0.2 * width} y={0.84 * height}>
-          <Text y={-1.5 * size} text={`Start ${10 * lead} ms early`} size={size} />
+          <Chip y={-1.5 * size} text={`Start ${10 * lead} ms early`} size={size} />
           <Pressable label="Run test" onPress={() => setPlan({ lead, isTested: true })}>
             <rect x={-0.15 * width} y={-4} width={0.3 * width} height={48} fill="transparent" />
             <Chip

@@ -6,11 +6,12 @@ import {
   Emblem,
   ExampleTag,
   Panel,
+  SCENERY,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Dish, Hall } from "./parts/Props.tsx";
+import { Dish } from "./parts/Props.tsx";
 
 const POLICIES = [
   {
@@ -51,7 +52,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const yOf = (i: number) => header + row * (i + 0.61);
   return (
     <>
-      <Hall width={width} height={height} floor={header + 12} />
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
       {QUESTIONS.map((text, i) => (
         <At key={text} y={header + row * i}>
           <Panel x={5} y={0} width={width - 10} height={row - 4} />

@@ -19,7 +19,7 @@ export function Answers({
   const label = answers.length > 1 ? `${answers.length} answers` : `for ${answer.to}`;
   // The space between the chalkboard and the kitchen is free unless they have a link.
   const isCentered = isWide && policy === "cache-aside";
-  const corner = isWide ? { x: -26, y: 40 } : { x: -31, y: 20 };
+  const corner = isWide ? { x: -26, y: 40 } : { x: -34, y: 20 };
   const timer = isWide ? { x: -62, y: -10 } : { x: -29, y: -3 };
   const [dish, half, top, tall] = isWide ? [60, 45, 21, 40] : [32, 36, 12, 35];
   return (

@@ -21,7 +21,7 @@ const ACKS = ["written", "deleted"];
 /** The distance that two labels need between their centers. */
 const ROOM = 125;
 /** The width that the cart takes at the right edge of a phone's floor. */
-const CART = 70;
+const CART = 76;
 
 const CHILD_LABELS: Readonly<Record<string, string>> = {
   "get menu": "Lunch?",
@@ -149,7 +149,10 @@ export function Messages({ facts, shown, portOf, width }: Props) {
             : step + label;
         const hasLabel = !value || !(isForChild || isTight);
         const half = hasLabel ? measure(words, font) / 2 + 7 : 0;
-        const x = Math.max(half, Math.min(middle, limit - half));
+        const x = Math.max(
+          half,
+          Math.min(middle, limit - half - (value && limit < width ? size : 0)),
+        );
         // A dish goes on the side that faces away from the other label, if it fits there.
         const side = (isLeft && x > half + size) || x + half + size > limit ? -1 : 1;
         const dish = !hasLabel
