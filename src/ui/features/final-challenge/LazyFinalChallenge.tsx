@@ -11,7 +11,9 @@ const FinalChallenge = lazy(async () => {
 /** Loads the final challenge's card or controls when the learner starts it. */
 export function LazyFinalChallenge(props: FinalChallengeProps) {
   return (
-    <LazyBoundary fallback={props.part === "card" && <p>Loading…</p>}>
+    <LazyBoundary
+      fallback={props.part === "card" ? <p>Loading…</p> : <div data-loading-challenge />}
+    >
       <FinalChallenge {...props} />
     </LazyBoundary>
   );
