@@ -204,7 +204,10 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["When Lee’s move commits", "3rd"],
   ],
   "isolation/tickets": ["8.7", "Bob: Read rows", "Ann: Read rows", "Bob: Sign off"],
+  "lamport-clocks/exam": ["8.1", ...[9, 1, 2, 1, 3, 4, 3, 5, 6, 7].map((n) => `Timestamp ${n}`)],
+  "lamport-clocks/extra": ["9.1", "gap 2", "gap 4", "gap 3"],
   "lamport-clocks/rig": ["6.4", ["Paula’s stamp", "stamp 3"], ["Rosa’s stamp", "stamp 2"]],
+  "lamport-clocks/secret": ["3.4", "Drop message 3", "Drop message 6", "Drop message 2"],
   "lamport-clocks/sketch": [
     "5.3",
     "Add an event for Quinn",

@@ -49,7 +49,7 @@ test.each(["eager", "sorted"])(
   "in the %s toy, the dragged update takes the average delay",
   (run) => {
     expect(figureOf(play(scenario, `6-toy-${run}.txt`, 1.1), "race")).toMatchObject({
-      facts: { delay: 350_000, flights: [{}, { to: "r", arrives: expect.closeTo(1_350_000, -4) }] },
+      facts: { delay: 150_000, flights: [{}, { to: "r", arrives: expect.closeTo(1_150_000, -4) }] },
     });
   },
 );
@@ -59,10 +59,10 @@ test.each([
   ["eight", "8-an-exercise.txt", { node: "p", stamp: 8, isReceive: true }],
 ])("the %s picture has a target that the run misses without the learner", (id, run, target) => {
   const winner = expect.objectContaining({ node: target.node, stamp: target.stamp });
-  expect(figureOf(play(scenario, run, 2), id)).toMatchObject({
+  expect(figureOf(play(scenario, run, 2.1), id)).toMatchObject({
     facts: { target, stones: expect.not.arrayContaining([winner]) },
   });
-  const { facts } = figureOf(play(scenario, run, 2), id) as { facts: Trails };
+  const { facts } = figureOf(play(scenario, run, 2.1), id) as { facts: Trails };
   expect(facts.stones.at(-1)).toMatchObject({ node: target.node, time: facts.target!.time });
 });
 

@@ -16,12 +16,11 @@ import {
 import * as invariants from "../../protocols/lamport-clocks/invariants.ts";
 import { processNode } from "../../protocols/lamport-clocks/machine.ts";
 import {
-  acknowledgedQueueAt,
+  fullQueues,
   labBanks,
   piggyBanks,
-  race,
+  races,
   sortedQueueAt,
-  targetBanks,
   tube,
 } from "../../protocols/lamport-clocks/banks.ts";
 import { updateLists } from "../../protocols/lamport-clocks/close-ups.ts";
@@ -134,11 +133,10 @@ export const scenario = lesson({
     lowReceives,
     updateLists,
     piggyBanks,
-    race,
+    ...races,
     labBanks,
-    targetBanks,
     sortedQueueAt("q"),
-    acknowledgedQueueAt("q"),
+    ...fullQueues,
     ...trailPictures,
     rig,
     tube,

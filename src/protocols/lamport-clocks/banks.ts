@@ -43,8 +43,10 @@ export interface Queue {
   readonly entries: readonly Entry[];
   /** Each peer's latest timestamp, and how many of the entries it clears. */
   readonly peers: readonly { readonly id: NodeId; readonly ts: number; readonly clears: number }[];
-  /** The peer whose counter and incoming updates are shown too. */
+  /** The peer whose incoming updates are shown too. */
   readonly replier?: NodeId;
+  /** Whether every counter is shown, along with the mail that isn't for the owner. */
+  readonly showsAll?: true;
 }
 
 export interface Banks {
@@ -61,20 +63,23 @@ export interface Banks {
   readonly isLab: boolean;
 }
 
-/** An update's trip from one process to another. */
+/** A message's trip from one process to another. */
 interface Flight {
+  readonly id: number;
   readonly from: NodeId;
   readonly to: NodeId;
-  readonly operation: string;
+  /** An acknowledgment has no operation. */
+  readonly operation: string | null;
+  readonly ts: number;
   readonly sent: Micros;
   readonly arrives: Micros;
 }
 
 export interface Race {
   readonly banks: readonly Bank[];
-  /** The trips of the first two updates. */
+  /** The trips of the first updates and their acknowledgments. */
   readonly flights: readonly Flight[];
-  /** When each process applied its first two updates. */
+  /** When each process applied its first updates. */
   readonly applied: readonly {
     readonly id: NodeId;
     readonly origin: NodeId;
@@ -82,6 +87,8 @@ export interface Race {
   }[];
   /** Whether the processes hold updates and sort them. */
   readonly isSorted: boolean;
+  /** The length of the timelines. */
+  readonly span: Micros;
   /** The average time that a trip takes. */
   readonly delay: Micros;
 }
@@ -145,7 +152,7 @@ function pictureOf(
       isDown: node.status === "crashed",
       balance: isWhole ? formatDollars(valueAfter(log)) : `${applied} updates`,
       error: isWhole ? valueAfter(log) - expected : 0,
-      entries: entriesOf(disk, isLab && target === undefined ? MAX_WAITING : undefined),
+      entries: entriesOf(disk, isLab ? MAX_WAITING : undefined),
       clock,
       applied,
       waiting: queue.length,
@@ -174,15 +181,19 @@ export const sortedQueueAt = (id: NodeId) =>
     pictureOf(world, `When is it safe for ${id} to go on?`, { owner: id }),
   );
 
-/** Shows the same queue, and how the first peer acknowledges the last one's update. */
-export const acknowledgedQueueAt = (id: NodeId) =>
-  figureMetric("acknowledged", (world): Illustration<Banks> | null => {
-    const picture = pictureOf(world, "Everyone answers every update", { owner: id });
+/** Shows Quinn's queue with every counter and message. */
+const fullQueue = (id: string, title: string, focus: Pick<Queue, "replier"> = {}) =>
+  figureMetric(id, (world): Illustration<Banks> | null => {
+    const picture = pictureOf(world, title, { owner: "q" });
     if (!picture?.facts.queue) return null;
-    const { queue } = picture.facts;
-    const replier = queue.peers[0]!.id;
-    return { ...picture, facts: { ...picture.facts, queue: { ...queue, replier } } };
+    const queue: Queue = { ...picture.facts.queue, ...focus, showsAll: true };
+    return { ...picture, facts: { ...picture.facts, queue } };
   });
+
+export const fullQueues = [
+  fullQueue("acknowledged", "Everyone answers every update", { replier: "p" }),
+  fullQueue("everyone", "When is it safe for q to go on?"),
+];
 
 export const tube = figureMetric("tube", (world) => {
   const picture = pictureOf(world, "First in, first out");
@@ -193,60 +204,52 @@ export const labBanks = figureMetric("lab-banks", (world) =>
   pictureOf(world, "Same updates, same order?", { isLab: true }),
 );
 
-/** Shows the lab's picture for the final challenge, in which matching balances can still be wrong. */
-export const targetBanks = figureMetric("target-banks", (world) =>
-  pictureOf(world, "Will every piggy bank reach $310?", { isLab: true, target: 310 }),
-);
-
-/** Two updates make this many trips. */
-const MAX_FLIGHTS = 4;
+/** One update from each process makes this many trips, including the acknowledgments. */
+const MAX_FLIGHTS = 18;
 
 function newlyApplied(known: Race["applied"], world: World): Race["applied"] {
   return processesOf(world).flatMap((node) => {
     const { id } = node.spec;
     const { log = [] } = contextOrDisk(node);
     const count = known.filter((one) => one.id === id).length;
-    return log.slice(count, 2).map(({ origin }) => ({ id, origin, at: world.time }));
+    return log.slice(count, PROCESSES).map(({ origin }) => ({ id, origin, at: world.time }));
   });
 }
 
-/** Shows when the first two updates leave and arrive, next to each balance. */
-export const race = defineChecks().defineMetric<Pick<Race, "flights" | "applied">>({
-  id: "race",
-  current: true,
-  start: () => ({ flights: [], applied: [] }),
-  // Every step returns a new object, because the picture also depends on the nodes.
-  step({ flights, applied: before }, _, world) {
-    const { nodes, packets } = world;
-    const applied =
-      before.length < 2 * PROCESSES ? [...before, ...newlyApplied(before, world)] : before;
-    if (flights.length >= MAX_FLIGHTS) return { flights, applied };
-    const added = [...packets.values()].flatMap(({ sent, arrives, ...packet }) => {
-      const message = packet.message as ProcessMessage | Letter;
-      const [from, to] = [nodes[packet.from]!.spec.id, nodes[packet.to]!.spec.id];
-      const isNew = !flights.some((one) => one.from === from && one.to === to);
-      return message.type === "Multicast" && isNew
-        ? [{ from, to, sent, arrives, operation: operationOf(message.update) }]
-        : [];
-    });
-    return { flights: [...flights, ...added], applied };
-  },
-  read: () => [],
-  figure({ flights, applied }, world): Illustration<Race> | null {
-    const picture = pictureOf(world, "What happens first?");
-    const delay = numberOf(world.settings.parameters["delay"]);
-    return (
-      picture && {
-        ...picture,
-        name: "lamport-clocks/race",
-        facts: {
-          banks: picture.facts.banks,
-          flights,
-          applied,
-          delay,
-          isSorted: picture.facts.hasStamps,
-        },
-      }
-    );
-  },
-});
+function newlySent(known: Race["flights"], { nodes, packets }: World): Race["flights"] {
+  return [...packets.values()].flatMap(({ id, sent, arrives, ...packet }) => {
+    if (known.some((one) => one.id === id)) return [];
+    const message = packet.message as ProcessMessage | Letter;
+    const [from, to] = [nodes[packet.from]!.spec.id, nodes[packet.to]!.spec.id];
+    const operation = message.type === "Multicast" ? operationOf(message.update) : null;
+    return [{ id, from, to, sent, arrives, operation, ts: message.clock }];
+  });
+}
+
+/** Shows when the first updates leave and arrive, next to each balance. With a `target`, matching balances can still be wrong. */
+const raceOf = (id: string, title: string, span: Micros, goal: { target?: number } = {}) =>
+  defineChecks().defineMetric<Pick<Race, "flights" | "applied">>({
+    id,
+    current: true,
+    start: () => ({ flights: [], applied: [] }),
+    // Every step returns a new object, because the picture also depends on the nodes.
+    step: ({ flights, applied }, _, world) => ({
+      flights: flights.length < MAX_FLIGHTS ? [...flights, ...newlySent(flights, world)] : flights,
+      applied:
+        applied.length < PROCESSES ** 2 ? [...applied, ...newlyApplied(applied, world)] : applied,
+    }),
+    read: () => [],
+    figure({ flights, applied }, world): Illustration<Race> | null {
+      const picture = pictureOf(world, title, goal);
+      if (!picture) return null;
+      const { banks, hasStamps: isSorted } = picture.facts;
+      const delay = numberOf(world.settings.parameters["delay"]);
+      const facts = { banks, flights, applied, span, delay, isSorted };
+      return { ...picture, name: "lamport-clocks/race", facts };
+    },
+  });
+
+export const races = [
+  raceOf("race", "What happens first?", 1_100_000),
+  raceOf("target-banks", "Will every piggy bank reach $310?", 2_400_000, { target: 310 }),
+];

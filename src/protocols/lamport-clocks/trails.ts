@@ -49,8 +49,6 @@ interface Topic {
   readonly hidesArrows?: true;
   /** Whether the learner can pick an event to see its past and its future. */
   readonly isPickable?: true;
-  /** The only person who can act in an exercise. By default, anyone can. */
-  readonly actor?: NodeId;
   /** An exercise asks for an event like this one. */
   readonly target?: Pick<Stone, "node" | "stamp" | "time"> & { readonly isReceive: boolean };
 }
@@ -161,13 +159,19 @@ const lineup = (id: string, title: string, isTotal: boolean) =>
   });
 
 /** Returns a picture of a run's first `seconds`, which zooms out if the run goes on. */
-const trails = (id: string, title: string, seconds: number, topic: Topic) =>
+const trails = (
+  id: string,
+  title: string,
+  seconds: number,
+  topic: Topic,
+  name = "lamport-clocks/trails",
+) =>
   recorded(id, ({ stones, posts }, { nodes }) => {
     if (nodes.length !== PROCESSES) return null;
     const people = nodes.map(({ spec, clock }) => ({ id: spec.id, offset: clock.set }));
     const until = seconds * SECOND;
     const facts = { ...topic, path: pathOf(stones), stones, posts, people, until };
-    return { type: "illustration", name: "lamport-clocks/trails", title, facts };
+    return { type: "illustration", name, title, facts };
   });
 
 const EVENTS = "Stones are events, and arrows are messages";
@@ -180,22 +184,27 @@ export const trailPictures = [
   trails("letters", EVENTS, 1.5, { labels: "letters" }),
   trails("path", "Is there a path?", 1.5, { labels: "letters", tracesPath: true }),
   trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
-  trails("secret", "Who knows about the party?", 1.8, { labels: "secret" }),
+  trails("secret", "Who knows about the party?", 2, { labels: "secret" }, "lamport-clocks/secret"),
   trails("counting", COUNTS, 1.3, { labels: "stamps" }),
   trails("numbers", COUNTS, 1.3, { labels: "stamps", hidesArrows: true }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
   trails("counted-path", "Is there a path?", 1.3, { labels: "stamps", tracesPath: true }),
   fixedPicture("sketch", { name: "lamport-clocks/sketch", title: "Give r a 2 and p a 4" }),
-  trails("exam", EVENTS, 2, { labels: "letters" }),
-  trails("longest", "The longest path", 2, { labels: "both", tracesPath: true }),
+  trails("exam", "Fill in the timestamps", 2.1, { labels: "both" }, "lamport-clocks/exam"),
+  trails("longest", "The longest path", 2.1, { labels: "both", tracesPath: true }),
   trails("nine", "Can r get a 9?", 1.95, {
     labels: "stamps",
     target: { node: "r", stamp: 9, isReceive: false, time: 1_850_000 },
   }),
-  trails("eight", "Can p get an 8?", 2, {
-    labels: "stamps",
-    tracesPath: true,
-    actor: "r",
-    target: { node: "p", stamp: 8, isReceive: true, time: 1_900_000 },
-  }),
+  trails(
+    "eight",
+    "Can p get an 8?",
+    2.1,
+    {
+      labels: "stamps",
+      tracesPath: true,
+      target: { node: "p", stamp: 8, isReceive: true, time: 2_000_000 },
+    },
+    "lamport-clocks/extra",
+  ),
 ];

@@ -7,7 +7,6 @@ import {
   Chip,
   Clickable,
   EDGE,
-  Emblem,
   Envelope,
   Explained,
   FAINT,
@@ -68,8 +67,8 @@ function Room(props: Props) {
   const { counter, people, size, xOf } = placesOf(props);
   const wires = [0, 1].map((i) => `M${xOf(i) + size / 2} ${people + 4} H${xOf(i + 1) - size / 2}`);
   const [from, to, bend] = routeOf(props, 0, 2);
-  // The outer wire is left out beside a queue, where only the mail to its owner and its replier is drawn.
-  if (!props.facts.queue || props.facts.queue.replier)
+  // The outer wire is left out beside a queue, if only the mail to its owner is drawn.
+  if (!props.facts.queue || props.facts.queue.showsAll)
     wires.push(`M${from.join(" ")} Q${width / 2} ${from[1] - 2 * bend} ${to.join(" ")}`);
   return (
     <>
@@ -126,7 +125,7 @@ function thoughtOf({ entries, peers }: Queue): string {
 
 /** Draws a person with their piggy bank. In a role-play, the others' balances are hidden until the learner is done. */
 function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
-  const { you, isForChild, isChallenge, isLab: isInLab } = useEnvironment();
+  const { you, isForChild, isLab: isInLab } = useEnvironment();
   const { people, size, counter, piggy, isLarge } = placesOf(props);
   const { id, error, isDown } = bank;
   const { queue, hasStamps, isLab } = props.facts;
@@ -134,8 +133,6 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
   const isDone = mine && mine.applied > 0 && mine.waiting === 0 && mine.error === 0;
   const isHidden = you !== null && you !== id && (props.deciding !== null || !isDone);
   const isWrong = (error !== 0 || bank.isOutOfOrder) && !isHidden;
-  // A crack means that the copies diverged, so missing the final challenge's target together doesn't count.
-  const isAgreed = isChallenge && props.facts.banks.every((one) => one.balance === bank.balance);
   // Until the updates have stamps, no order is the correct one.
   const amount = hasStamps
     ? `$${Math.abs(error)} ${error < 0 ? "short" : "too much"}!`
@@ -162,22 +159,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
           width={size + 8}
           height={size + 8}
         >
-          <Friend
-            id={id}
-            size={size}
-            mood={
-              isHidden ? "neutral" : isWrong && isAgreed ? "worried" : moodOf(bank, props.facts)
-            }
-          />
+          <Friend id={id} size={size} mood={isHidden ? "neutral" : moodOf(bank, props.facts)} />
         </Clickable>
       </At>
       {hasBubble && (
-        <Bubble
-          y={people - size / 2 - 2}
-          text={complaint}
-          hue={isAgreed ? "warning" : "bad"}
-          size={isLarge ? 20 : 13}
-        />
+        <Bubble y={people - size / 2 - 2} text={complaint} hue="bad" size={isLarge ? 20 : 13} />
       )}
       {queue?.owner === id && !queue.replier && you === null && !isDown && (
         <Bubble y={people - size / 2 - 2} text={thoughtOf(queue)} size={isLarge ? 17 : 13} />
@@ -190,11 +176,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         />
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
-        <Piggy
-          text={isHidden ? "?" : bank.balance}
-          scale={piggy}
-          isCracked={isWrong && !isAgreed}
-        />
+        <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
         {you === id && (
           <Clickable
             subject={{ type: "choice", label: APPLY }}
@@ -212,8 +194,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {isReplier && (
-        <At x={isLarge ? -76 : -45} y={counter - 86 * piggy} scale={isLarge ? 0.8 : 0.55}>
+      {queue?.showsAll && (
+        <At x={isLarge ? -72 : -42} y={counter - 84 * piggy} scale={isLarge ? 0.8 : 0.55}>
           <Counter text={String(bank.clock)} hue={hueFor(id)} />
         </At>
       )}
@@ -297,6 +279,31 @@ function Mail(props: Props) {
   });
 }
 
+/** Draws the messages that don't change the queue, as faint envelopes behind everything else. */
+function OtherMail(props: Props) {
+  const { banks, mail, queue } = props.facts;
+  if (!queue?.showsAll) return null;
+  const { isLarge } = placesOf(props);
+  return props.messages.map(({ id, from, to, progress, fate }) => {
+    const isOpen =
+      to === queue.owner || (to === queue.replier && mail.find((one) => one.id === id)?.operation);
+    if (isOpen || fate !== "flying") return null;
+    const indexOf = (who: string) => banks.findIndex((bank) => bank.id === who);
+    const [start, end, bend] = routeOf(props, indexOf(from), indexOf(to));
+    const [x, y] = along(start, end, progress, bend);
+    return (
+      <At key={id} x={x} y={y - (bend === 0 ? (isLarge ? 36 : 28) : 0)} opacity={0.6}>
+        <Explained
+          as="Faint envelope: an ack or an update for Paula or Rosa"
+          forChild="Pale card: mail for Paula or Rosa"
+        >
+          <Envelope hue={hueFor(from)} size={isLarge ? 28 : 18} />
+        </Explained>
+      </At>
+    );
+  });
+}
+
 /** Compares neighboring balances, once everyone has applied the same number of updates. */
 function Signs(props: Props) {
   const { banks } = props.facts;
@@ -320,30 +327,18 @@ function Signs(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { xOf, counter, people, size } = placesOf(props);
-  const { isLab } = useEnvironment();
+  const { xOf, counter } = placesOf(props);
   const isSettled = facts.banks.every(({ waiting, error }) => waiting === 0 && error === 0);
-  // The final challenge uses the lab's receipts, and it has one update from each person.
-  const isWon =
-    facts.isLab &&
-    !isLab &&
-    isSettled &&
-    facts.banks.every(({ applied }) => applied === facts.banks.length);
   return (
     <>
       <Room {...props} />
+      <OtherMail {...props} />
       {facts.banks.map((bank, i) => (
         <At key={bank.id} x={xOf(i)}>
           <Saver bank={bank} {...props} />
         </At>
       ))}
-      {(facts.queue ? isSettled && props.deciding === null : !facts.isLab || isWon) && (
-        <Signs {...props} />
-      )}
-      {isWon &&
-        [0.5, 1.5].map((i) => (
-          <Emblem key={i} name="party-popper" x={xOf(i)} y={people} size={size} />
-        ))}
+      {(facts.queue ? isSettled && props.deciding === null : !facts.isLab) && <Signs {...props} />}
       {facts.queue && (
         <At x={6} y={counter + 10}>
           <SortedQueue queue={facts.queue} width={width - 12} height={height - counter - 16} />

@@ -1,15 +1,18 @@
-/** This picture shows two friends' timelines, the updates that race between them, and the resulting piggy banks. */
+/** A space-time diagram of the updates that race between the friends, and the piggy banks that result. */
 import type { Bank, Race } from "../../../protocols/lamport-clocks/banks.ts";
 import {
   Arrow,
   At,
   Chip,
   color,
+  EDGE,
   Explained,
-  FAINT,
   Handle,
+  Mark,
   SCENERY,
   Scenery,
+  shade,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
@@ -21,126 +24,202 @@ import { Face } from "./parts/Friend.tsx";
 import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
-/** The length of the timelines, in simulated µs. */
-const SPAN = 1_100_000;
+type Props = PictureProps<Race>;
 
-/** Draws a friend's updates in the order that they apply them, and their balance. The origin is the piggy bank. */
-function Outcome({ bank, isWide }: { readonly bank: Bank; readonly isWide: boolean }) {
+/** When the first update is made, in simulated µs. */
+const START = 1_000_000;
+
+function layOut({ facts, width, height, time }: Props) {
+  const [isWide, isTall] = [width > 500, height > 250];
+  const [left, right] = isWide
+    ? [isTall ? 132 : 124, width - (isTall ? 204 : 160)]
+    : [66, width - 124];
+  const half = isTall && isWide ? 18 : 11;
+  const pitch = isTall ? height / 3 : 0.3 * height;
+  // Two runs share one scale, but a single run zooms out if it goes on.
+  const span = isTall ? Math.max(facts.span, time - START) : facts.span;
+  const rowOf = (id: string) => facts.banks.findIndex((bank) => bank.id === id);
+  const xAt = (moment: number) =>
+    left + (right - left) * Math.max(0, Math.min(1, (moment - START) / span));
+  const yOf = (id: string) => height / 2 + (rowOf(id) - 1) * pitch;
+  /** Returns the point on the side of one person's trail that faces another's. */
+  const edgeOf = (id: string, other: string, moment: number): Point => [
+    xAt(moment),
+    yOf(id) + half * Math.sign(rowOf(other) - rowOf(id)),
+  ];
+  return { isWide, isTall, left, right, half, rowOf, xAt, yOf, edgeOf };
+}
+
+/** Returns the periods during which a friend has at least one update queued. */
+function waitsOf(id: string, { facts: { flights, applied }, time }: Props) {
+  const waits: { from: number; to: number }[] = [];
+  const queued = flights
+    .filter(({ operation, from, to }) => operation !== null && (from === id || to === id))
+    .map(({ from, sent, arrives }) => ({
+      from: from === id ? sent : arrives,
+      to: applied.find((one) => one.id === id && one.origin === from)?.at ?? time,
+    }));
+  for (const wait of queued.toSorted((a, b) => a.from - b.from)) {
+    const last = waits.at(-1);
+    if (last && wait.from <= last.to) last.to = Math.max(last.to, wait.to);
+    else if (wait.to > wait.from) waits.push(wait);
+  }
+  return waits;
+}
+
+/** Draws a friend, their trail with its waits, their updates in the order that they apply them, and their balance. */
+function Trail({ bank, ...props }: Props & { readonly bank: Bank }) {
+  const { facts, width } = props;
+  const { isWide, isTall, left, right, half, xAt, rowOf } = layOut(props);
+  const { id, error, applied, waiting, entries } = bank;
+  const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
+  const isBig = isWide && isTall;
+  const isInline = isWide && !isTall;
+  const waits = waitsOf(id, props);
+  const end = xAt(waits.at(-1)?.to ?? START);
+  const own = facts.flights.find(({ from, operation }) => from === id && operation !== null);
+  // The label goes outside the arrows, once it's clear of the friend's own update.
+  const hasLabel = rowOf(id) !== 1 && end - xAt(own?.sent ?? START) > (isBig ? 88 : 78);
+  // A crack means that the copies diverged, so missing a target together doesn't count.
+  const isCracked = error !== 0 && facts.banks.some(({ balance }) => balance !== bank.balance);
   return (
     <>
-      {bank.entries.map(({ origin, operation, balance }, i) => (
+      <Face
+        id={id}
+        x={isBig ? 50 : 26}
+        y={isInline ? 2 : -8}
+        size={isBig ? 72 : isWide ? 40 : 30}
+        mood={mood}
+      />
+      <Text
+        x={isInline ? 74 : isBig ? 50 : 26}
+        y={isInline ? 0 : isBig ? 42 : 16}
+        text={id}
+        size={isBig ? 17 : 13}
+        hue={hueFor(id)}
+      />
+      <path
+        d={`M${left - half - 4} ${-half} H${right} l8 ${half} l-8 ${half} H${left - half - 4}`}
+        strokeWidth={2}
+        style={{ fill: SCENERY.wall, stroke: SCENERY.wood }}
+      />
+      {waits.map(({ from, to }) => (
+        <Explained key={from} as="Waiting: an update is queued until nothing earlier can arrive">
+          <rect
+            x={xAt(from)}
+            y={2 - half}
+            width={xAt(to) - xAt(from)}
+            height={2 * half - 4}
+            rx={4}
+            style={{ fill: tint("warning", 0.3), stroke: color("warning") }}
+          />
+        </Explained>
+      ))}
+      {hasLabel && (
+        <Text x={end} y={(rowOf(id) - 1) * (half + 11)} anchor="end" text="waiting" size={13} />
+      )}
+      {facts.isSorted &&
+        facts.applied
+          .filter((one) => one.id === id)
+          .map(({ at }, i) => (
+            <Explained key={i} as="Applied: the wait for an update is over">
+              <At x={xAt(at)}>
+                <Mark kind="check" size={isBig ? 20 : 14} />
+              </At>
+            </Explained>
+          ))}
+      {entries.map(({ origin, number, operation, balance }, i) => (
         <Chip
-          key={origin}
-          x={isWide ? 50 * i - 138 : -58}
-          y={isWide ? 0 : 23 * i - 11}
-          width={44}
+          key={`${origin} ${number}`}
+          x={right + (isBig ? 42 : 33)}
+          y={(isBig ? 30 : 22) * (i - (entries.length - 1) / 2)}
+          width={isBig ? 56 : 44}
           text={operation}
-          size={13}
+          size={isBig ? 17 : 13}
           hue={hueFor(origin)}
           look={balance === null ? "open" : "solid"}
         />
       ))}
-      <Piggy text={bank.balance} scale={isWide ? 0.8 : 0.52} isCracked={bank.error !== 0} />
+      <At x={width - (isBig ? 66 : isWide ? 50 : 35)}>
+        <Piggy
+          text={bank.balance}
+          scale={isBig ? 0.92 : isWide ? 0.62 : 0.5}
+          isCracked={isCracked}
+        />
+      </At>
     </>
   );
 }
 
-function Picture({ facts, width, height, time }: PictureProps<Race>) {
-  const { applied, delay, isSorted } = facts;
+function Picture(props: Props) {
+  const { facts, width, height, time } = props;
+  const { banks, flights, applied, isSorted } = facts;
   const { isForChild } = useEnvironment();
-  // The friend in the middle makes no update, so the picture leaves him out.
-  const banks = [facts.banks[0]!, facts.banks.at(-1)!];
-  const [first, last] = [banks[0]!.id, banks[1]!.id];
-  const flights = facts.flights.filter(({ from, to }) =>
-    [from, to].every((id) => id === first || id === last),
-  );
-  const isWide = width > 500;
-  const [left, right] = isWide ? [96, width - 238] : [66, width - 122];
-  const start = flights[0]?.sent ?? time;
-  const placeOf = (id: string, elapsed: number): Point => [
-    left + (right - left) * Math.min(1, elapsed / SPAN),
-    id === first ? 48 : height - 48,
-  ];
-  const made = flights.filter((one, i) => flights.findIndex(({ from }) => from === one.from) === i);
+  const { isWide, isTall, left, right, half, rowOf, xAt, yOf, edgeOf } = layOut(props);
+  const [first, last] = [banks[0]!.id, banks.at(-1)!.id];
+  const updates = flights.filter(({ operation }) => operation !== null);
+  const made = updates.filter((one, i) => updates.findIndex(({ from }) => from === one.from) === i);
+  const acks = isSorted || isTall ? flights.filter(({ operation }) => operation === null) : [];
+  const arrowOf = ({ from, to, sent, arrives }: Race["flights"][number]) => ({
+    from: edgeOf(from, to, sent),
+    to: edgeOf(to, from, arrives),
+    progress: (time - sent) / (arrives - sent),
+    hue: hueFor(from),
+  });
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
-      <Text x={right} y={height / 2} anchor="end" text="Time →" size={13} hue="gray" />
-      {banks.map((bank) => {
-        const { id, error, applied, waiting } = bank;
-        const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
+      <Scenery
+        x={left - half - 4}
+        width={right - left + half + 13}
+        height={height}
+        fill={SCENERY.grass}
+      />
+      {banks.map((bank) => (
+        <At key={bank.id} y={yOf(bank.id)}>
+          <Trail bank={bank} {...props} />
+        </At>
+      ))}
+      {acks.map((ack) => {
+        const endsWait =
+          isSorted && applied.some(({ id, at }) => id === ack.to && at === ack.arrives);
         return (
-          <At key={id} y={placeOf(id, 0)[1]}>
-            <Face id={id} x={isWide ? 42 : 26} y={-8} size={isWide ? 50 : 34} mood={mood} />
-            <Text x={isWide ? 42 : 26} y={isWide ? 29 : 21} text={id} size={13} hue={hueFor(id)} />
-            <path d={`M${left} 0 H${right}`} strokeWidth={3} style={{ stroke: FAINT }} />
-            <At x={width - (isWide ? 64 : 37)}>
-              <Outcome bank={bank} isWide={isWide} />
-            </At>
-          </At>
-        );
-      })}
-      {banks.flatMap(({ id }) =>
-        made.map(({ from, sent }, i) => {
-          const got = flights.find((one) => one.from === from && one.to === id)?.arrives ?? sent;
-          const done = applied.find((one) => one.id === id && one.origin === from)?.at ?? time;
-          const [x, y] = placeOf(id, got - start);
-          const length = placeOf(id, done - start)[0] - x;
-          const hue = hueFor(from);
-          return (
-            length > 2 && (
-              <Explained key={id + from} as="Waiting: the update is queued until the acks arrive">
-                <rect
-                  x={x}
-                  y={y - 14 + 14 * i}
-                  width={length}
-                  height={14}
-                  rx={4}
-                  style={{ fill: tint(hue, 0.45), stroke: color(hue) }}
-                />
-              </Explained>
-            )
-          );
-        }),
-      )}
-      <Arrow from={placeOf(first, 0)} to={placeOf(last, delay)} gap={11} width={1.5} isDashed />
-      {flights.map(({ from, to, sent, arrives }) => {
-        const isKey = from === first && to === last;
-        return (
-          <Arrow
-            key={from + to}
-            from={placeOf(from, sent - start)}
-            to={placeOf(to, arrives - start)}
-            progress={(time - sent) / (arrives - sent)}
-            gap={isKey ? 11 : 0}
-            width={isKey ? 4.5 : 2.5}
-            hue={hueFor(from)}
-          />
-        );
-      })}
-      {made.map(({ from, sent, operation }) => {
-        const [x, y] = placeOf(from, sent - start);
-        const hue = hueFor(from);
-        const own = facts.banks
-          .find(({ id }) => id === from)!
-          .entries.find(({ origin }) => origin === from);
-        return (
-          <g key={from}>
-            <circle cx={x} cy={y} r={6} style={{ fill: color(hue) }} />
-            <Chip
-              x={x - 14}
-              anchor="start"
-              y={y + (from === first ? -29 : 31)}
-              text={
-                isSorted && own && !isForChild ? `${operation} (${own.ts}, ${from})` : operation
-              }
-              size={13}
-              hue={hue}
-            />
+          <g key={ack.id} opacity={endsWait ? 1 : 0.3}>
+            <Explained
+              as={endsWait && "Dashed arrow: an ack, darker if it ends a wait"}
+              forChild={endsWait && "Dashed arrow: a card that says, “Got it!”"}
+            >
+              <Arrow {...arrowOf(ack)} width={endsWait ? 2 : 1.2} isDashed />
+            </Explained>
           </g>
         );
       })}
-      <Handle setting="set delay" at={(value) => placeOf(last, value)} isBare />
+      {updates.map((update) => (
+        <Arrow
+          key={update.id}
+          {...arrowOf(update)}
+          width={isTall || (update.from === first && update.to === last) ? 3.5 : 2}
+        />
+      ))}
+      {made.map(({ from, sent, operation, ts }) => (
+        <At key={from} x={xAt(sent)} y={yOf(from)}>
+          <circle
+            r={half + 1}
+            strokeWidth={2}
+            style={{ fill: shade(hueFor(from)), stroke: EDGE }}
+          />
+          {(isSorted || isTall) && !isForChild && (
+            <Text text={String(ts)} size={half + 3} fill={SURFACE} />
+          )}
+          <Chip
+            y={(rowOf(from) === 0 ? -1 : 1) * (half + (isTall ? 17 : 12))}
+            text={operation!}
+            size={isTall && isWide ? 17 : 13}
+            hue={hueFor(from)}
+          />
+        </At>
+      ))}
+      <Handle setting="set delay" at={(value) => edgeOf(last, first, START + value)} isBare />
     </>
   );
 }
@@ -149,11 +228,15 @@ export default {
   sizes: [
     [720, 190],
     [360, 170],
+    [720, 450],
+    [370, 330],
   ],
-  describe: ({ facts: { banks, delay } }) =>
-    [
-      `An update takes about ${delay / 1000} ms to arrive.`,
-      ...banks.map(({ id, balance }) => `${id} has ${balance}.`),
-    ].join(" "),
+  describe: ({ facts: { banks } }) =>
+    banks
+      .map(({ id, balance, entries }) => {
+        const updates = entries.map(({ operation, ts }) => `${operation} with stamp ${ts}`);
+        return `${id} has ${balance}. Updates: ${updates.join(", ") || "none"}.`;
+      })
+      .join(" "),
   Picture,
 } satisfies Drawing<Race>;

@@ -16,7 +16,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
-import { Friend } from "./parts/Friend.tsx";
+import { Face, Friend } from "./parts/Friend.tsx";
 import { Piggy } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
@@ -40,7 +40,7 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
         text={
           error === 0
             ? `$${target}! q wins the tie with r.`
-            : `Goal: $${target} ($${Math.abs(error)} ${error < 0 ? "short" : "over"})`
+            : `Now $${target + error}. Goal: $${target}`
         }
         hue={error === 0 ? "good" : "warning"}
         look="solid"
@@ -83,7 +83,8 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
         ))}
       {(["p", "r"] as const).map((id, i) => (
         <At key={id} x={width * (0.25 + 0.5 * i)} y={0.83 * height}>
-          <Chip text={`${id}’s stamp: ${chosen[id]}`} hue={hueFor(id)} size={font} />
+          <Face id={id} x={-4.6 * font} size={2.1 * font} mood="neutral" />
+          <Chip x={font} text={`${id}’s stamp: ${chosen[id]}`} hue={hueFor(id)} size={font} />
           <Thumb
             dial={createDial(
               `${id === "p" ? "Paula" : "Rosa"}’s stamp`,

@@ -25,6 +25,7 @@ import { Grab } from "../kit/Grab.tsx";
 import { Face, Friend } from "./parts/Friend.tsx";
 import { Park } from "./parts/Park.tsx";
 import { hueFor } from "./parts/people.ts";
+import { Ring } from "./parts/Ring.tsx";
 import { stonesOf, targetsIn, type Move, type SketchedStone } from "./parts/sketch-moves.ts";
 import { Counter } from "./parts/Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
@@ -32,7 +33,10 @@ import { layOutTrails, type TrailProps } from "./parts/trail-layout.ts";
 const PEOPLE = ["p", "q", "r"];
 const MAX_MOVES = 4;
 const GOALS = { path: "Path from 2 to 4", concurrent: "No path" } as const;
-const VERDICTS = { path: "2 happened before 4", concurrent: "2 and 4 are concurrent" } as const;
+const VERDICTS = {
+  path: "r’s 2 happened\nbefore p’s 4",
+  concurrent: "r’s 2 and p’s 4\nare concurrent",
+} as const;
 /** The park needs only its people, because the picture draws its own stones. */
 const EMPTY_PARK: TrailProps["facts"] = {
   labels: "stamps",
@@ -58,17 +62,6 @@ function statusOf(stones: readonly SketchedStone[], left: number, isDone: boolea
   return `${last.node}: ${base} + 1 = ${last.stamp}\nMoves left: ${left}`;
 }
 
-function Ring({ radius }: { readonly radius: number }) {
-  return (
-    <circle
-      r={radius}
-      strokeWidth={2}
-      strokeDasharray="4 4"
-      style={{ fill: SURFACE, stroke: "var(--act)" }}
-    />
-  );
-}
-
 interface FinishedProps {
   readonly title: string;
   readonly stones: readonly SketchedStone[];
@@ -79,20 +72,20 @@ interface FinishedProps {
 /** Draws a small copy of a diagram that reached its goal. */
 function Finished({ title, stones, width, height }: FinishedProps) {
   const [radius, face, font] = width > 250 ? [15, 38, 19] : [9, 24, 13];
-  const yOf = (id: string) => height * (0.32 + 0.26 * PEOPLE.indexOf(id));
-  const column = (width - face - 20) / MAX_MOVES;
+  const yOf = (id: string) => height * (0.34 + 0.25 * PEOPLE.indexOf(id));
+  const column = (width - face - 28) / MAX_MOVES;
   const points = stones.map(({ node, move, send }): Point => [
-    face + 12 + column * (move + (send === null ? 0.25 : 0.6)),
+    face + 20 + column * (move + (send === null ? 0.25 : 0.6)),
     yOf(node),
   ]);
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
-      <Text x={width / 2} y={0.1 * height} text={title} size={font} />
+      <Text x={width / 2} y={0.12 * height} text={title} size={font} />
       {PEOPLE.map((id) => (
         <At key={id} y={yOf(id)}>
-          <path d={`M${face} 0 H${width - 6}`} strokeWidth={3} style={{ stroke: FAINT }} />
-          <Face id={id} x={face / 2 + 5} size={face} mood="happy" />
+          <path d={`M${face + 14} 0 H${width - 12}`} strokeWidth={3} style={{ stroke: FAINT }} />
+          <Face id={id} x={face / 2 + 11} size={face} mood="happy" />
         </At>
       ))}
       <Stones stones={stones} points={points} radius={radius} />
@@ -166,6 +159,7 @@ function Picture(props: PictureProps<null>) {
   const points = stones.map(({ node, move, send }) => placeOf(node, move, send !== null));
   const { goal: reached } = targetsIn(stones);
   const isDone = Object.keys(found).length === Object.keys(GOALS).length;
+  const isCompared = isDone && reached !== null && drag === null;
   const last = moves.at(-1);
 
   function play(next: readonly Move[]): void {
@@ -190,19 +184,22 @@ function Picture(props: PictureProps<null>) {
       <rect width={width} height={header} style={{ fill: SCENERY.paper }} />
       <ExampleTag x={6} y={header / 2} anchor="start" size={13} />
       {Object.entries(GOALS).map(([goal, text], i) => (
-        <Chip
+        <Text
           key={goal}
-          x={width * (i === 0 ? 0.5 : 0.85)}
+          x={width * (i === 0 ? 0.47 : 0.85)}
           y={header / 2}
-          text={goal in found ? `✓ ${text}` : text}
-          hue={goal in found ? "good" : "ink"}
-          look={goal in found ? "solid" : "open"}
+          text={`${goal in found ? "✓" : "○"} ${text}`}
+          hue={goal in found ? "good" : undefined}
           size={font}
         />
       ))}
       <At y={header}>
-        <Park {...park} />
-        {isDone && reached !== null && drag === null ? (
+        {isCompared ? (
+          <rect width={width} height={park.height} style={{ fill: SCENERY.paper }} />
+        ) : (
+          <Park {...park} />
+        )}
+        {isCompared ? (
           Object.entries(VERDICTS).map(([goal, title], i) => (
             <At key={goal} x={4 + (i * width) / 2} y={4}>
               <Finished
@@ -274,7 +271,6 @@ function Picture(props: PictureProps<null>) {
                     onPress={() => play(moves.with(-1, { ...last, to }))}
                   >
                     <At x={x} y={y}>
-                      <circle r={radius + 6} fill="transparent" />
                       <Ring radius={radius} />
                       <Explained as="Send here: turns your latest event into a message to this person">
                         <Envelope hue={hueFor(last.from)} size={1.2 * radius} />

@@ -5,7 +5,6 @@ import {
   Arrow,
   At,
   Chip,
-  Clickable,
   color,
   Emblem,
   Envelope,
@@ -106,7 +105,7 @@ export function Message({ post, ...props }: TrailProps & { readonly post: Post }
         {labels === "clocks" && (
           <Chip x={x} y={y} text={wordsOf(post.send)} hue={hue} size={isLarge ? 22 : 14} />
         )}
-        {hasStamps && receive === stones.length - 1 && !props.facts.tracesPath && (
+        {labels === "stamps" && receive === stones.length - 1 && !props.facts.tracesPath && (
           <Chip
             x={stampX}
             y={stampY}
@@ -128,15 +127,6 @@ export function Message({ post, ...props }: TrailProps & { readonly post: Post }
       {post.lostAt === null && (
         <At x={tip[0]} y={tip[1]}>
           <Envelope hue={hue} size={isLarge ? 44 : 30} />
-          {labels === "secret" && (
-            <Clickable
-              subject={{ type: "message", id: post.id }}
-              x={-28}
-              y={-24}
-              width={56}
-              height={48}
-            />
-          )}
           {stamp && isOut && (
             <Chip x={1.5 * radius} text={stamp} hue={hue} look="solid" size={font} />
           )}

@@ -46,18 +46,10 @@ function sentenceOf(
   isForChild: boolean,
 ): string {
   const { stones, path, labels, tracesPath } = facts;
-  if (tracesPath && facts.target && path.length > 0)
-    return `The gold path has ${path.length} events.`;
   if (tracesPath && path.length > 0)
     return path
       .map((i) => (labels === "stamps" ? `${stones[i]!.node}’s ${stones[i]!.stamp}` : letterOf(i)))
       .join(" → ");
-  if (labels === "secret") {
-    const knowers = facts.people.filter(
-      ({ id }, i) => i === 0 || stones.some(({ node, knowsSecret }) => node === id && knowsSecret),
-    );
-    return `Who knows: ${knowers.map(({ id }) => id).join(", ")}`;
-  }
   const last = stones.findLast(({ node }) => who === null || node === who);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;

@@ -133,14 +133,26 @@ export function SortedQueue({ queue: { owner, entries, peers }, width, height }:
               style={{ fill: tint(hueFor(id), 0.3), stroke: color(hueFor(id)) }}
             />
           )}
-          {xOf(ts) - left > 220 && (
-            <Text x={(left + xOf(ts) - bar) / 2} text="nothing lower can come" size={size} />
+          {xOf(ts) - left > (isForChild ? 200 : 90) && (
+            <Text
+              x={(left + xOf(ts) - bar) / 2}
+              text={xOf(ts) - left > 200 ? "nothing lower can come" : `latest: ${ts}`}
+              size={size}
+            />
           )}
           {ts > 0 && (
             <Explained
-              as={!isLarge && "Latest stamp: the highest one that Quinn has from this friend"}
+              as="Bar: reaches the latest stamp that Quinn has from this friend"
               forChild="Face: the biggest number from this friend so far"
             >
+              <rect
+                x={xOf(ts) - 2 * bar}
+                y={1 - bar}
+                width={4 * bar}
+                height={2 * bar - 2}
+                rx={bar}
+                style={{ fill: tint(hueFor(id), 0.3) }}
+              />
               <Face id={id} x={xOf(ts)} mood="neutral" size={0.8 * pitch} />
             </Explained>
           )}

@@ -23,8 +23,6 @@ export function remarkOn(stone: Stone, facts: Trails): string | null {
   if (labels === "stamps" && !facts.tracesPath && isLatecomer) return "“Did I miss anything?”";
   if (labels !== "secret" || stone.node !== people.at(-1)!.id) return null;
   if (stone.knowsSecret) return "“I’ll act surprised.”";
-  const isKept = posts.some(
-    ({ send, to, lostAt }) => lostAt !== null && to === stone.node && stones[send]!.knowsSecret,
-  );
+  const isKept = posts.some(({ lostAt }) => lostAt !== null);
   return isKept ? "“Did everyone forget my birthday?”" : null;
 }

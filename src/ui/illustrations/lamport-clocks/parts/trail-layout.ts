@@ -1,7 +1,10 @@
 import type { Trails } from "../../../../protocols/lamport-clocks/trails.ts";
 import type { PictureProps, Point } from "../../kit/index.ts";
 
-export type TrailProps = PictureProps<Trails>;
+export type TrailProps = PictureProps<Trails> & {
+  /** How many events have their timestamps, in a puzzle that asks for the next one. */
+  readonly known?: number;
+};
 
 /** When the trails begin, in simulated µs. */
 const START = 950_000;
