@@ -194,7 +194,7 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {queue?.showsAll && (
+      {queue?.showsAll && !isDown && (
         <At x={isLarge ? -72 : -42} y={counter - 84 * piggy} scale={isLarge ? 0.8 : 0.55}>
           <Counter text={String(bank.clock)} hue={hueFor(id)} />
         </At>
