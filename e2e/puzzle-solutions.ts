@@ -125,6 +125,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "consistent-hashing/copies": ["9.3", "Hat 1: B", "Hat 3: D", "Hat 6: A"],
   "consistent-hashing/rush": ["10.1", "Add virtual nodes", "Copy the pizza", "Copy the pizza"],
   "consistent-hashing/seating": ["3.4", ["Seat 3", "92"], ["Seat 2", "58"]],
+  "crdt/hand-merge": ["2.5", ["A’s entry", "3"], ["B’s entry", "2"], ["C’s entry", "1"], "Check"],
   "crdt/merging": [
     "3.5",
     "Merge B’s copy",
@@ -138,8 +139,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Merge A’s copy",
     "Impossible!",
   ],
-  "crdt/positions": ["6.1", ["Position of the s", "5"]],
-  "crdt/rules": ["2.5", ["Deliveries", "2"]],
+  "crdt/spelling": ["6.5", "Letter c", "Letter r", "Letter a", "Letter t", "Letter e", "Letter s"],
   "event-sourcing/history": ["1.4", ["The last event to add", "v5"], "Add them up"],
   "failure-detection/detour": [
     "8.1",

@@ -162,7 +162,7 @@ export const scenario = lesson({
     "(1, Owl)": "from Owl",
     "(2, Owl)": "newer",
     "(1, Fox)": "from Fox",
-    // The story calls a tag a sticker.
+    // In the lab, a tag is a sticker.
     "milk Owl:1": "milk ★",
     "✕ milk Owl:1": "milk ★ done",
     "tea Fox:1": "tea ♥",

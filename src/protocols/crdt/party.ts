@@ -45,6 +45,8 @@ export interface Copy {
   readonly type: ObjectType;
   readonly value: string;
   readonly items: readonly Item[];
+  /** Whether to leave out a set's tags, which the lesson introduces after tombstones. */
+  readonly hidesTags?: boolean;
 }
 
 function itemsOf(type: ObjectType, payload: unknown): readonly Item[] {
@@ -198,7 +200,12 @@ function newWrites({ writes }: Mail, world: World): Race["writes"] {
 }
 
 /** Creates the picture of these replicas. It opens the letters on the listed links, such as `n2>n1`. */
-function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], hasRace = false) {
+function partyOf(
+  id: string,
+  ids: readonly NodeId[],
+  links: readonly string[],
+  { hasRace = false, hidesTags = false } = {},
+) {
   return defineMetric<Mail>({
     id,
     start: () => ({ writes: [], letters: [], sends: [], requests: {}, unwanted: {}, hasRead: {} }),
@@ -243,10 +250,11 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
     },
     read: () => [],
     figure({ writes, letters, sends, requests, unwanted, hasRead }, world): Illustration<Party> {
+      const shown = (payloads: Payloads): Copy => ({ ...copyOf(world, payloads), hidesTags });
       const replicas = ids.map((home) => {
         const client = home.replace("n", "c");
         const { waiting = [] }: Partial<ReplicaContext> = contextOrDisk(world.node(home));
-        const copy = copyOf(world, payloadsAt(world, home));
+        const copy = shown(payloadsAt(world, home));
         return {
           id: home,
           client,
@@ -261,7 +269,7 @@ function partyOf(id: string, ids: readonly NodeId[], links: readonly string[], h
       });
       const opened = letters.map(({ sent, merge, ...letter }): Letter => ({
         ...letter,
-        sent: copyOf(world, sent),
+        sent: shown(sent),
         merge: merge && [copyOf(world, merge[0]), copyOf(world, merge[1])],
       }));
       return {
@@ -383,20 +391,42 @@ const mergeable = figureMetric("mergeable", (): Illustration<object> => ({
 /** These pictures don't depend on the run. */
 const examples = (
   [
-    { id: "merge-rules", name: "crdt/rules", title: "n1’s count under three merge rules" },
+    { id: "hand-merge", name: "crdt/hand-merge", title: "What does n1 have after the merge?" },
+    { id: "laws", name: "crdt/laws", title: "The three laws of a merge" },
+    { id: "spelling", name: "crdt/spelling", title: "The invitation: “Come for the…”" },
     { id: "grouping", name: "crdt/grouping", title: "Two ways to group the merges" },
     { id: "merging", name: "crdt/merging", title: "Same copies, different answer?" },
-    { id: "zombie", name: "crdt/zombie", title: "What if a remove just erased the item?" },
-    { id: "positions", name: "crdt/positions", title: "Where does the s belong in c2’s copy?" },
+    { id: "positions", name: "crdt/positions", title: "What if edits used positions?" },
   ] as const
 ).map(({ id, ...picture }) =>
   figureMetric(id, (): Illustration<object> => ({ type: "illustration", ...picture, facts: {} })),
 );
 
+/** Two ways to get a removal wrong. */
+export interface Removal {
+  readonly hasTombstone: boolean;
+}
+
+const removals = [
+  { id: "zombie", title: "What if a remove just erased the item?", hasTombstone: false },
+  { id: "two-phase", title: "What if c2 adds milk again?", hasTombstone: true },
+].map(({ id, title, ...facts }) =>
+  figureMetric(id, (): Illustration<Removal> => ({
+    type: "illustration",
+    name: "crdt/zombie",
+    title,
+    facts,
+  })),
+);
+
 export const illustrations = [
   ...examples,
+  ...removals,
+  partyOf("untagged", PAIR, ["n2>n1"], { hidesTags: true }),
+  partyOf("untagged-a-into-b", PAIR, ["n1>n2"], { hidesTags: true }),
+  partyOf("untagged-trio", TRIO, [], { hidesTags: true }),
   partyOf("party", PAIR, ["n2>n1"]),
-  partyOf("race", PAIR, [], true),
+  partyOf("race", PAIR, [], { hasRace: true }),
   partyOf("a-into-b", PAIR, ["n1>n2"]),
   partyOf("relay", TRIO, ["n1>n2", "n2>n3"]),
   partyOf("a-into-c", TRIO, ["n1>n3"]),

@@ -35,7 +35,7 @@ function Picture({ width, height }: PictureProps<object>) {
             hue={i === 0 ? "good" : "warning"}
           />
           <Chip
-            x={width / 2}
+            x={width > 500 ? width / 2 : 0.42 * width}
             y={28}
             text={text}
             hue={i === 0 ? "good" : "warning"}
@@ -72,7 +72,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Text y={0.3 * row} text={text} size={size} />
         </At>
       ))}
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <ExampleTag x={width - 10} y={28} anchor="end" size={13} />
     </>
   );
 }

@@ -18,7 +18,6 @@ import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Grab } from "../kit/Grab.tsx";
 import { Contents, hueOfReplica } from "./parts/Contents.tsx";
-import { Laws } from "./parts/Laws.tsx";
 import {
   breaks,
   COPIES,
@@ -38,7 +37,7 @@ import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 const HEIGHT = 330;
 const TOP = 62;
 const BOARD_HEIGHT = 138;
-const CARD = { width: 104, height: 78, pitch: 92 };
+const CARD = { width: 100, height: 74, pitch: 96 };
 
 const copyOf = (counter: Counter): Copy => ({
   type: "g-counter",
@@ -105,17 +104,17 @@ function Card({ writer, isOnTarget, onMerge }: CardProps) {
   return (
     <Pressable label={`Merge ${nameOf(writer)}’s copy`} onPress={onMerge}>
       <Panel
-        x={-CARD.width / 2 - 4}
-        y={-7}
-        width={CARD.width + 8}
-        height={CARD.height + 11}
+        x={-CARD.width / 2 - 7}
+        y={-10}
+        width={CARD.width + 14}
+        height={CARD.height + 17}
         hue="blue"
       />
       <Grab onMove={(drag) => setOffset(drag.offset)} onEnd={(drag) => drop(drag && drag.offset)}>
         <g transform={`translate(${offset.join(" ")})`}>
           <Sheet from={writer} heading={`${writer}’s copy`} width={CARD.width} height={CARD.height}>
             {WRITERS.map((id, i) => (
-              <At key={id} y={14 + 24 * i}>
+              <At key={id} y={13 + 22 * i}>
                 <Text
                   x={-44}
                   anchor="start"
@@ -161,13 +160,9 @@ function verdictOn(
 ): { readonly text: string; readonly hue: Hue } {
   if (breaks(rule, order)) return { text: `You broke it!\n${rule.moral}`, hue: "good" };
   if (hasGivenUp) {
-    const count = ORDERS.filter((other) => breaks(rule, other)).length;
-    return count === 0
-      ? {
-          text: `Right! All ${ORDERS.length} ways give the same answer.\n${rule.moral}`,
-          hue: "good",
-        }
-      : { text: `No, ${count} of the ${ORDERS.length} ways break this rule.`, hue: "bad" };
+    return ORDERS.some((other) => breaks(rule, other))
+      ? { text: "No, you can break this rule. Keep trying.", hue: "bad" }
+      : { text: `Right! Nothing breaks this rule.\n${rule.moral}`, hue: "good" };
   }
   if (order.length === MAX_MERGES)
     return {
@@ -185,7 +180,6 @@ function Picture({ width, height }: PictureProps<object>) {
   const [level, setLevel] = useState(0);
   const [order, setOrder] = useState<readonly Writer[]>([]);
   const [hasGivenUp, setGivenUp] = useState(false);
-  const [showsLaws, setShowsLaws] = useState(false);
   const rule = RULES[level]!;
   const verdict = verdictOn(rule, order, hasGivenUp);
   const isDecided = verdict.hue === "good";
@@ -199,7 +193,6 @@ function Picture({ width, height }: PictureProps<object>) {
     setLevel(next);
     setOrder([]);
     setGivenUp(false);
-    setShowsLaws(false);
   }
   function merge(writer: Writer): void {
     if (isDecided || order.length === MAX_MERGES) return;
@@ -214,62 +207,55 @@ function Picture({ width, height }: PictureProps<object>) {
 
   return (
     <>
-      {showsLaws ? (
-        <>
-          <Laws width={width} height={height - 42 * scale} />
-          <At scale={scale}>
-            <Action x={across / 2} label="Play again" onPress={() => start(0)} />
-          </At>
-        </>
-      ) : (
-        <>
-          <Room width={width} height={height} floor={0.75 * height} />
-          <ExampleTag x={width - 6} y={35 * scale} anchor="end" size={13} />
-          <At scale={scale}>
-            <Text
-              x={8}
-              y={35}
-              anchor="start"
-              text={`Rule ${level + 1} of ${RULES.length}: ${rule.name}`}
-              size={width > 500 ? 17 : 13}
+      <Room width={width} height={height} floor={0.75 * height} />
+      <ExampleTag x={width - 6} y={35 * scale} anchor="end" size={13} />
+      <At scale={scale}>
+        <Text
+          x={8}
+          y={35}
+          anchor="start"
+          text={`Rule ${level + 1} of ${RULES.length}: ${rule.name}`}
+          size={width > 500 ? 17 : 13}
+        />
+        <At x={xOf(1)} y={TOP - 4}>
+          <Receiver id="n3" rule={rule} order={order} width={board} />
+        </At>
+        <At x={xOf(2)} y={TOP - 4}>
+          <Receiver id="D" rule={rule} order={WRITERS} width={board} />
+        </At>
+        <g aria-live="polite">
+          {verdict.hue === "gray" ? (
+            <Text x={across / 2} y={268} text={verdict.text} size={14} />
+          ) : (
+            <Chip
+              x={across / 2}
+              y={268}
+              {...verdict}
+              look={isDecided ? "solid" : "soft"}
+              size={13}
             />
-            <At x={xOf(1)} y={TOP - 4}>
-              <Receiver id="n3" rule={rule} order={order} width={board} />
-            </At>
-            <At x={xOf(2)} y={TOP - 4}>
-              <Receiver id="D" rule={rule} order={WRITERS} width={board} />
-            </At>
-            <g aria-live="polite">
-              <Chip
-                x={across / 2}
-                y={268}
-                {...verdict}
-                look={isDecided ? "solid" : "soft"}
-                size={13}
-              />
-            </g>
-            {WRITERS.map((writer, i) => (
-              <At key={writer} x={xOf(0)} y={TOP + i * CARD.pitch}>
-                <Card
-                  writer={writer}
-                  isOnTarget={isOnTarget(TOP + i * CARD.pitch)}
-                  onMerge={() => merge(writer)}
-                />
-              </At>
-            ))}
-            {isWon && <Action x={across / 2} label="See why" onPress={() => setShowsLaws(true)} />}
-            {isDecided && !isWon && (
-              <Action x={across / 2} label="Next rule" onPress={() => start(level + 1)} />
-            )}
-            {!isDecided && order.length > 0 && (
-              <Action x={across / 2 - 66} label="Start over" onPress={() => start(level)} />
-            )}
-            {!isDecided && hasBoth(order) && (
-              <Action x={across / 2 + 66} label="Impossible!" onPress={() => setGivenUp(true)} />
-            )}
+          )}
+        </g>
+        {WRITERS.map((writer, i) => (
+          <At key={writer} x={xOf(0)} y={TOP + i * CARD.pitch}>
+            <Card
+              writer={writer}
+              isOnTarget={isOnTarget(TOP + i * CARD.pitch)}
+              onMerge={() => merge(writer)}
+            />
           </At>
-        </>
-      )}
+        ))}
+        {isWon && <Action x={across / 2} label="Play again" onPress={() => start(0)} />}
+        {isDecided && !isWon && (
+          <Action x={across / 2} label="Next rule" onPress={() => start(level + 1)} />
+        )}
+        {!isDecided && order.length > 0 && (
+          <Action x={across / 2 - 66} label="Start over" onPress={() => start(level)} />
+        )}
+        {!isDecided && hasBoth(order) && (
+          <Action x={across / 2 + 66} label="Impossible!" onPress={() => setGivenUp(true)} />
+        )}
+      </At>
       <Cheer when={isWon} />
     </>
   );

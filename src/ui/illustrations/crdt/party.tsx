@@ -24,6 +24,7 @@ import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Buyers } from "./parts/Buyers.tsx";
 import { Contents, hueOfReplica, isSame, Theme } from "./parts/Contents.tsx";
+import type { Flight } from "./parts/Flying.tsx";
 import { Gaps } from "./parts/Gaps.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
@@ -34,9 +35,9 @@ import { describeSyncs, Sync, SYNCS } from "./parts/Sync.tsx";
 
 const RULES: Readonly<Record<Copy["type"], string>> = {
   "g-counter": "Keep the larger number in each entry",
-  "pn-counter": "Keep every cake baked and every sale",
+  "pn-counter": "Merge entry by entry",
   "lww-register": "Keep the higher timestamp",
-  "or-set": "Keep every tag\nand every tombstone",
+  "or-set": "Keep every add\nand every tombstone",
   rga: "Keep every letter after\nthe one it followed",
 };
 
@@ -249,6 +250,16 @@ function Exchange({
     .find(({ a, b }) =>
       [a, b].every((id) => id === opened?.message.from || id === opened?.message.to),
     );
+  const target = replicas.findIndex(({ id }) => id === opened?.message.to);
+  // In a role-play, the flight would give away the learner's decision.
+  const flight: Flight | undefined =
+    opened?.message.fate === "flying" && you === null && target >= 0
+      ? {
+          progress: opened.message.progress,
+          receiver: replicas[target]!.copy,
+          offset: [tops[target]![0] - width / 2, tops[target]![1] - tops[0]![1]],
+        }
+      : undefined;
   return (
     <>
       <Room width={width} height={height} floor={0.68 * height} />
@@ -376,6 +387,7 @@ function Exchange({
               width={sheet.width - 10}
               height={inside.height}
               ids={ids}
+              flight={flight}
             />
           </Sheet>
           {isWide &&

@@ -1,4 +1,5 @@
-/** A merge of two carts that keep no record of removals. */
+/** Two merges that go wrong: one without a record of removals, and one with a tombstone that has no tag. */
+import type { Removal } from "../../../protocols/crdt/party.ts";
 import {
   At,
   Bubble,
@@ -10,26 +11,38 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Tombstone } from "./parts/Contents.tsx";
 import { Room } from "./parts/Props.tsx";
 
-const CARTS = [
-  { title: "n1’s cart", hasMilk: false, who: "c1", says: "I erased\nthe milk.", mood: "happy" },
-  { title: "n2’s cart", hasMilk: true, who: "c2", says: "I didn’t\ntouch it.", mood: "neutral" },
-  { title: "Merged", hasMilk: true, who: "c1", says: "Zombie\nmilk!", mood: "worried" },
+const TITLES = ["n1’s cart", "n2’s cart", "Merged"];
+const ERASED = [
+  { hasMilk: false, who: "c1", says: "I erased\nthe milk.", mood: "happy" },
+  { hasMilk: true, who: "c2", says: "I didn’t\ntouch it.", mood: "neutral" },
+  { hasMilk: true, who: "c1", says: "Zombie\nmilk!", mood: "worried" },
+] as const;
+const BURIED = [
+  { hasMilk: false, who: "c1", says: "I removed it\nyesterday.", mood: "neutral" },
+  { hasMilk: true, who: "c2", says: "I added\nfresh milk!", mood: "happy" },
+  { hasMilk: false, who: "c2", says: "No milk,\nforever?!", mood: "sad" },
 ] as const;
 
-function Picture({ width, height }: PictureProps<object>) {
+function Picture({ facts: { hasTombstone }, width, height }: PictureProps<Removal>) {
   const scale = height / 330;
   return (
     <>
       <Room width={width} height={height} floor={0.7 * height} />
-      {CARTS.map(({ title, hasMilk, who, says, mood }, i) => (
-        <At key={title} x={(width * (i + 0.5)) / 3} scale={scale}>
+      {(hasTombstone ? BURIED : ERASED).map(({ hasMilk, who, says, mood }, i) => (
+        <At key={i} x={(width * (i + 0.5)) / 3} scale={scale}>
           <Panel x={-50} y={36} width={100} height={132} hue={i === 2 ? "bad" : undefined} />
-          <Text y={54} text={title} size={16} />
+          <Text y={54} text={TITLES[i]!} size={16} />
           {hasMilk && <Emblem name="glass-of-milk" x={4} y={94} size={50} />}
+          {hasTombstone && !hasMilk && (
+            <At y={83}>
+              <Tombstone size={64} />
+            </At>
+          )}
           <Emblem name="shopping-cart" y={126} size={76} />
-          {i === 2 && <Emblem name="ghost" x={36} y={82} size={34} />}
+          {i === 2 && hasMilk && <Emblem name="ghost" x={36} y={82} size={34} />}
           <Bubble y={232} text={says} size={14} />
           <Person id={who} y={268} size={64} mood={mood} />
         </At>
@@ -37,7 +50,7 @@ function Picture({ width, height }: PictureProps<object>) {
       {["+", "="].map((sign, i) => (
         <Text key={sign} x={(width * (i + 1)) / 3} y={104 * scale} text={sign} size={28 * scale} />
       ))}
-      <ExampleTag x={width / 2} y={height - 15} size={13} />
+      <ExampleTag x={width / 3} y={height - 14} size={13} />
     </>
   );
 }
@@ -47,7 +60,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () =>
-    "Alice erases the milk at n1, but n2 still has it. Merging the two carts brings it back.",
+  describe: ({ facts }) =>
+    facts.hasTombstone
+      ? "Bob adds new milk at n2, but n1 has an old tombstone for milk. The merge cancels his add."
+      : "Alice erases the milk at n1, but n2 still has it. Merging the two carts brings it back.",
   Picture,
-} satisfies Drawing<object>;
+} satisfies Drawing<Removal>;

@@ -15,6 +15,7 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
+import { Flying, type Flight } from "./Flying.tsx";
 
 const EMBLEMS: Readonly<Record<string, string>> = {
   milk: "glass-of-milk",
@@ -86,6 +87,8 @@ interface ContentsProps {
   readonly ids: readonly string[];
   /** The items that a merge just added, which are highlighted. */
   readonly news?: readonly Item[];
+  /** Set while this copy is on its way to a replica. */
+  readonly flight?: Flight | undefined;
 }
 
 function Glow({
@@ -115,7 +118,7 @@ function Glow({
 }
 
 /** Draws a row of hearts for each replica's entry, above their sum. */
-function Likes({ copy, width, height, ids, news }: ContentsProps) {
+function Likes({ copy, width, height, ids, news, flight }: ContentsProps) {
   const row = Math.min(50, height / (ids.length + 1));
   const { isForChild } = useEnvironment();
   const label = Math.min(isForChild ? 56 : 76, (isForChild ? 0.38 : 0.5) * width);
@@ -127,6 +130,14 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
         const count = item?.count ?? 0;
         // A child counts the hearts, until there are too many to draw.
         const isCounted = isForChild && count > 3;
+        const hearts = Array.from({ length: isCounted ? 0 : Math.min(3, count) }, (_, j) => (
+          <Emblem
+            key={j}
+            name="red-heart"
+            x={label + 10 - width / 2 + (j + 0.5) * heart}
+            size={heart}
+          />
+        ));
         return (
           <At key={id} y={(i + 0.5) * row}>
             <Glow item={item} news={news} width={width} height={row - 2} />
@@ -140,14 +151,10 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
                 size={width > 150 && row > 28 ? 16 : 13}
               />
             </Explained>
-            {Array.from({ length: isCounted ? 0 : Math.min(3, count) }, (_, j) => (
-              <Emblem
-                key={j}
-                name="red-heart"
-                x={label + 10 - width / 2 + (j + 0.5) * heart}
-                size={heart}
-              />
-            ))}
+            {hearts}
+            <Flying item={item} flight={flight}>
+              {hearts}
+            </Flying>
           </At>
         );
       })}
@@ -162,7 +169,7 @@ function Likes({ copy, width, height, ids, news }: ContentsProps) {
 }
 
 /** Draws a poster with the title and its timestamp. */
-function Title({ copy, width, height, news }: ContentsProps) {
+function Title({ copy, width, height, news, flight }: ContentsProps) {
   const { isForChild } = useEnvironment();
   const [item] = copy.items;
   if (!item) {
@@ -179,10 +186,14 @@ function Title({ copy, width, height, news }: ContentsProps) {
     );
   }
   const isLarge = height > 130 && width > 130;
+  const theme = <Theme title={item.text} y={-0.25 * height} size={0.4 * height} />;
   return (
     <At y={height / 2}>
       <Glow item={item} news={news} width={width} height={height - 2} />
-      <Theme title={item.text} y={-0.25 * height} size={0.4 * height} />
+      {theme}
+      <Flying item={item} flight={flight}>
+        {theme}
+      </Flying>
       <Text
         y={0.08 * height}
         text={item.text}
@@ -205,8 +216,21 @@ function Title({ copy, width, height, news }: ContentsProps) {
 
 const STICKERS: Readonly<Record<string, string>> = { n1: "★", n3: "♦" };
 
+export function Tombstone({ size }: { readonly size: number }) {
+  return (
+    <At x={0.1 * size} y={0.08 * size} scale={size / 60}>
+      <path
+        d="M-14 18 V-5 a14 14 0 0 1 28 0 V18 M-18 18 H18"
+        strokeWidth={2}
+        style={{ fill: SCENERY.stone, stroke: EDGE }}
+      />
+      <path d="M-6 -6 L6 6 M6 -6 L-6 6" strokeWidth={3.5} style={{ stroke: color("ink") }} />
+    </At>
+  );
+}
+
 /** Draws each add with its tag. A tombstone is crossed out. The child's story has a sticker for a tag. */
-function Cart({ copy, width, height, news }: ContentsProps) {
+function Cart({ copy, width, height, news, flight }: ContentsProps) {
   const { isForChild } = useEnvironment();
   if (copy.items.length === 0)
     return <Emblem name="shopping-cart" y={0.4 * height} size={0.5 * Math.min(width, height)} />;
@@ -215,44 +239,36 @@ function Cart({ copy, width, height, news }: ContentsProps) {
   return copy.items.map((item, i) => {
     const { text, by, count, isGone } = item;
     const tag = isForChild ? (STICKERS[by] ?? "♥") : by === "" ? String(count) : `${by}:${count}`;
+    const emblem = <Emblem name={emblemOf(text)} size={0.8 * row} />;
+    const cross = isForChild ? (
+      <At scale={row / 60}>
+        <path
+          d="M-20 -20 L20 20 M20 -20 L-20 20"
+          strokeWidth={6}
+          style={{ stroke: color("purple") }}
+        />
+      </At>
+    ) : (
+      <Tombstone size={row} />
+    );
     return (
       <At key={i} y={(i + 0.5) * row}>
         <Glow item={item} news={news} width={width} height={row - 2} />
         <At x={0.5 * row - width / 2}>
-          <At opacity={isGone && !isForChild ? 0.35 : 1}>
-            <Emblem name={emblemOf(text)} size={0.8 * row} />
-          </At>
+          <At opacity={isGone && !isForChild ? 0.35 : 1}>{emblem}</At>
           {isGone && (
             <Explained
-              as="Tombstone: a record that this tag was removed"
+              as="Tombstone: a record of a removal"
               forChild="Crossed out: someone took this off the list"
             >
-              {isForChild ? (
-                <At scale={row / 60}>
-                  <path
-                    d="M-20 -20 L20 20 M20 -20 L-20 20"
-                    strokeWidth={6}
-                    style={{ stroke: color("purple") }}
-                  />
-                </At>
-              ) : (
-                <At x={0.1 * row} y={0.08 * row} scale={row / 60}>
-                  <path
-                    d="M-14 18 V-5 a14 14 0 0 1 28 0 V18 M-18 18 H18"
-                    strokeWidth={2}
-                    style={{ fill: SCENERY.stone, stroke: EDGE }}
-                  />
-                  <path
-                    d="M-6 -6 L6 6 M6 -6 L-6 6"
-                    strokeWidth={3.5}
-                    style={{ stroke: color("ink") }}
-                  />
-                </At>
-              )}
+              {cross}
             </Explained>
           )}
+          <Flying item={item} flight={flight}>
+            {isGone ? cross : emblem}
+          </Flying>
         </At>
-        {isWide && (
+        {(isWide || copy.hidesTags) && (
           <Text
             x={row + 2 - width / 2}
             anchor="start"
@@ -262,29 +278,32 @@ function Cart({ copy, width, height, news }: ContentsProps) {
             hue={isGone ? "gray" : undefined}
           />
         )}
-        <Explained
-          as={by !== "" && "Tag: names one add, with its replica and a number"}
-          forChild="Sticker: shows who wrote this down"
-        >
-          <Chip
-            x={width / 2 - 5}
-            anchor="end"
-            text={tag}
-            hue={hueOfReplica(by)}
-            look={isGone ? "open" : "solid"}
-            size={isWide ? 17 : 14}
-          />
-        </Explained>
+        {!copy.hidesTags && (
+          <Explained
+            as={by !== "" && "Tag: a unique ID for one add"}
+            forChild="Sticker: shows who wrote this down"
+          >
+            <Chip
+              x={width / 2 - 5}
+              anchor="end"
+              text={tag}
+              hue={hueOfReplica(by)}
+              look={isGone ? "open" : "solid"}
+              size={isWide ? 17 : 14}
+            />
+          </Explained>
+        )}
       </At>
     );
   });
 }
 
 /** Draws the letters with their tags. An arrow points from each one to the letter that it was typed after. */
-function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
+function Word({ copy: { items, value }, width, height, news, flight }: ContentsProps) {
   const pitch = width / Math.max(5, items.length);
   const xOf = (i: number) => (i - (items.length - 1) / 2) * pitch;
-  const [y, tile] = [0.66 * height, Math.min(pitch - 3, 36)];
+  const [y, tile] = [0.64 * height, Math.min(pitch - 3, 36)];
+  const isStacked = pitch <= 30;
   const emblem = emblemOfWord(value);
   const isPlural = emblem !== undefined && value.endsWith("s");
   return (
@@ -306,19 +325,32 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
         // Letters that follow the same one are sorted newest first, so that one is the nearest older letter.
         const parent = items.slice(0, i).findLastIndex(({ count }) => count < item.count);
         const hue = hueOfReplica(item.by);
+        const plate = (
+          <rect
+            x={-tile / 2}
+            y={-10 - tile / 2}
+            width={tile}
+            height={tile}
+            rx={4}
+            strokeWidth={2}
+            style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
+          />
+        );
         return (
           <g key={`${item.by} ${item.count}`}>
             <At x={xOf(i)} y={y + 10}>
-              <Glow item={item} news={news} width={pitch + 2} height={tile + 36} />
-              <rect
-                x={-tile / 2}
-                y={-10 - tile / 2}
-                width={tile}
-                height={tile}
-                rx={4}
-                strokeWidth={2}
-                style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
-              />
+              <At y={isStacked ? 5 : 0}>
+                <Glow
+                  item={item}
+                  news={news}
+                  width={pitch + 2}
+                  height={tile + (isStacked ? 42 : 36)}
+                />
+              </At>
+              {plate}
+              <Flying item={item} flight={flight} isOnlyNews>
+                {plate}
+              </Flying>
               <Text
                 y={-11}
                 text={item.text}
@@ -327,8 +359,8 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
               />
               <Explained as="Tag: a letter’s permanent name, even when its position shifts">
                 <Text
-                  y={tile / 2 + 4}
-                  text={pitch > 30 ? `${item.by}:${item.count}` : String(item.count)}
+                  y={tile / 2 + (isStacked ? 8 : 4)}
+                  text={[item.by, item.count].join(isStacked ? "\n" : ":")}
                   hue={hue}
                   size={13}
                 />
@@ -337,9 +369,9 @@ function Word({ copy: { items, value }, width, height, news }: ContentsProps) {
             {parent >= 0 && (
               <Explained as="Typed after: points to the letter that this one followed">
                 <Arrow
-                  from={[xOf(i) - 3, y - tile / 2 - 2]}
-                  to={[xOf(parent) + 3, y - tile / 2 - 2]}
-                  bend={-0.35 * pitch * (i - parent)}
+                  from={[xOf(i) - 0.2 * tile, y - tile / 2 - 2]}
+                  to={[xOf(parent) + (i - parent > 1 ? -0.3 : 0.25) * tile, y - tile / 2 - 2]}
+                  bend={-Math.max(10, 0.35 * pitch) * (i - parent) ** 1.3}
                   hue={hue}
                   width={1.6}
                 />
@@ -403,7 +435,7 @@ function Stock({ copy, width, height, news }: ContentsProps) {
 
 /** Draws a PN-counter as its two G-counters, side by side, above their difference. */
 function Ledger(props: ContentsProps) {
-  const { copy, width, height, ids, news } = props;
+  const { copy, width, height, ids, news, flight } = props;
   const { isForChild, isLab } = useEnvironment();
   if (isForChild || isLab) return <Stock {...props} />;
   const row = height / (ids.length + 3);
@@ -430,6 +462,9 @@ function Ledger(props: ContentsProps) {
                     look={item ? "solid" : "open"}
                     size={size}
                   />
+                  <Flying item={item} flight={flight} isOnlyNews>
+                    <Emblem name={emblemOf(name)} size={row} />
+                  </Flying>
                 </At>
               );
             })}

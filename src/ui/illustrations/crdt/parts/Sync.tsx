@@ -3,9 +3,9 @@ import { Clickable, Emblem, Panel, Text, useEnvironment } from "../../kit/index.
 
 /** The syncs from left to right, each with its subject and the index of its question in final-challenge.md. */
 export const SYNCS = [
-  { name: "sync-to-b", question: 0, title: "n1 → n2", emblem: "outbox-tray" },
+  { name: "sync-to-b", question: 0, title: "n1 → n2", emblem: "airplane-departure" },
   { name: "sync-both", question: 2, title: "both", emblem: "handshake" },
-  { name: "sync-to-a", question: 1, title: "n2 → n1", emblem: "inbox-tray" },
+  { name: "sync-to-a", question: 1, title: "n2 → n1", emblem: "delivery-truck" },
 ] as const;
 
 /** These match the options of all three questions. */

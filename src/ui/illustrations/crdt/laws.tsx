@@ -1,5 +1,17 @@
 /** The three laws of a merge, with a colored card for each replica’s copy. */
-import { At, Emblem, Explained, Panel, SCENERY, Scenery, Text, type Hue } from "../../kit/index.ts";
+import {
+  At,
+  Emblem,
+  ExampleTag,
+  Explained,
+  Panel,
+  SCENERY,
+  Scenery,
+  Text,
+  type Drawing,
+  type Hue,
+  type PictureProps,
+} from "../kit/index.ts";
 
 /** Brackets mark the result of a merge. */
 const LAWS = [
@@ -42,14 +54,15 @@ function Sign({ sign }: { readonly sign: string }) {
   );
 }
 
-export function Laws({ width, height }: Readonly<Record<"width" | "height", number>>) {
+function Picture({ width, height }: PictureProps<object>) {
   const row = height / 3;
   return LAWS.map(({ name, formula }, i) => {
     const signs = formula.split(" ");
     return (
       <At key={name} y={i * row}>
         <Scenery y={3} width={width} height={row - 6} rx={12} fill={SCENERY.wall} />
-        <Text x={width / 2} y={0.19 * row} text={name} size={0.15 * row} />
+        <Text x={14} anchor="start" y={0.19 * row} text={name} size={0.15 * row} />
+        {i === 0 && <ExampleTag x={width - 10} y={0.19 * row} anchor="end" size={13} />}
         <At x={width / 2} y={0.62 * row} scale={Math.min(width / 426, row / 90)}>
           {signs.map((sign, j) => (
             <At key={j} x={widthOf(signs.slice(0, j)) + (widthOf([sign]) - widthOf(signs)) / 2}>
@@ -61,3 +74,13 @@ export function Laws({ width, height }: Readonly<Record<"width" | "height", numb
     );
   });
 }
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: () =>
+    "A merge gives the same result in any order (commutative), in any grouping (associative), and any number of times (idempotent).",
+  Picture,
+} satisfies Drawing<object>;
