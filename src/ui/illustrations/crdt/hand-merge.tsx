@@ -6,6 +6,7 @@ import {
   Chip,
   Emblem,
   ExampleTag,
+  Explained,
   Panel,
   Text,
   useEnvironment,
@@ -64,7 +65,9 @@ function Picture({ width, height }: PictureProps<object>) {
           <Contents copy={copyOf(OWN)} {...inside} />
         </Board>
       </At>
-      <Emblem name="handshake" x={width / 2} y={y + card.height / 2} size={row} />
+      <Explained as="Handshake: merge two copies">
+        <Emblem name="handshake" x={width / 2} y={y + card.height / 2} size={row} />
+      </Explained>
       <ExampleTag x={width / 2} y={y + 12} size={13} />
       <At x={(width + card.width) / 2 + 38} y={y + 31}>
         <Sheet from="n2" heading="" width={card.width} height={card.height - 31}>
