@@ -63,7 +63,9 @@ test("in the toy, Disco takes the average delay", () => {
 
 test("the milk that Alice removed is unwanted only once it’s back", () => {
   expect(partyAt("5-add-wins.txt", 3.3).replicas[0]).toHaveProperty("unwanted", null);
-  expect(partyAt("5-add-wins.txt", 5).replicas[0]).toHaveProperty("unwanted", "milk");
+  expect(partyAt("5-add-wins.txt", 4.13).replicas[0]).toHaveProperty("unwanted", "milk");
+  // Her own add has reached the replica, but it hasn't returned yet.
+  expect(partyAt("5-add-wins.txt", 4.8).replicas[0]).toHaveProperty("unwanted", null);
 });
 
 test("only Alice reads the title", () => {

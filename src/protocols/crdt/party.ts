@@ -211,8 +211,12 @@ function partyOf(
     start: () => ({ writes: [], letters: [], sends: [], requests: {}, unwanted: {}, hasRead: {} }),
     on: {
       deliver: {
-        ClientRequest: (mail, { operation }, { node }, world) =>
-          withoutReplaced(mail, node, operation, world),
+        ClientRequest: (mail, { operation }, { node }, world) => ({
+          ...withoutReplaced(mail, node, operation, world),
+          ...(operation.f === "add" && {
+            unwanted: { ...mail.unwanted, [node.replace("n", "c")]: null },
+          }),
+        }),
       },
       return(mail, { node, data: { operation, outcome } }) {
         if (!ids.includes(node.replace("c", "n"))) return mail;
