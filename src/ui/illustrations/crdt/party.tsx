@@ -251,13 +251,13 @@ function Exchange({
       [a, b].every((id) => id === opened?.message.from || id === opened?.message.to),
     );
   const target = replicas.findIndex(({ id }) => id === opened?.message.to);
-  // In a role-play, the flight would give away the learner's decision.
+  // In a role-play, the flight would give away the learner's decision. Among three boards, it would cross their text.
   const flight: Flight | undefined =
-    opened?.message.fate === "flying" && you === null && target >= 0
+    opened?.message.fate === "flying" && you === null && isPair
       ? {
           progress: opened.message.progress,
           receiver: replicas[target]!.copy,
-          offset: [tops[target]![0] - width / 2, tops[target]![1] - tops[0]![1]],
+          offset: tops[target]![0] - width / 2,
         }
       : undefined;
   return (

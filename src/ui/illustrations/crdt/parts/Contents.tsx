@@ -264,7 +264,7 @@ function Cart({ copy, width, height, news, flight }: ContentsProps) {
               {cross}
             </Explained>
           )}
-          <Flying item={item} flight={flight}>
+          <Flying item={item} flight={flight} lift={0}>
             {isGone ? cross : emblem}
           </Flying>
         </At>
