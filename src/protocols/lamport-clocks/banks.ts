@@ -236,7 +236,9 @@ const raceOf = (id: string, title: string, span: Micros, goal: { target?: number
     step: ({ flights, applied }, _, world) => ({
       flights: flights.length < MAX_FLIGHTS ? [...flights, ...newlySent(flights, world)] : flights,
       applied:
-        applied.length < PROCESSES ** 2 ? [...applied, ...newlyApplied(applied, world)] : applied,
+        applied.length < PROCESSES * PROCESSES
+          ? [...applied, ...newlyApplied(applied, world)]
+          : applied,
     }),
     read: () => [],
     figure({ flights, applied }, world): Illustration<Race> | null {
