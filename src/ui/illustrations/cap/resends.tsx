@@ -89,7 +89,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Town>) {
       {isWide ? (
         <>
           <Friends facts={facts} width={width} height={floor} deciding={null} />
-          <Mode facts={facts} />
+          <Mode facts={facts} isWide />
           <At y={height - STAKES}>
             <Stakes facts={facts} width={width} height={STAKES} deciding={null} />
           </At>
