@@ -26,7 +26,7 @@ export const terms: readonly Term[] = [
   {
     id: "distributed-trace",
     term: "distributed trace",
-    also: ["span", "trace ID", "waterfall", "context propagation"],
+    also: ["span", "trace ID", "span ID", "parent span ID", "waterfall", "context propagation"],
     about: TOPIC,
     eli5: "All the notes about one pizza. They say who worked on it, and for how long.",
     expert:

@@ -44,6 +44,15 @@ test.each([
   expect(factsOf<Bedroom>("2-slow", time, "sli").history.at(-1)?.good).toBe(good);
 });
 
+test("the first order's span IDs differ, and each parent ID is the caller's span ID", () => {
+  const { evidence } = factsOf<Shop>("1-one-order", 2.1, "spans");
+  const tracks = evidence.type === "notes" ? evidence.tracks : [];
+  expect(new Set(tracks.map(({ spanId }) => spanId)).size).toBe(5);
+  expect(
+    tracks.map(({ parentId }) => tracks.find(({ spanId }) => spanId === parentId)?.service),
+  ).toEqual([undefined, "web", "cart", "web", "pay"]);
+});
+
 test("every failed order on the case board leads to Bank's log line", () => {
   const { orders } = factsOf<CaseBoard>("5-errors", 15.1, "open-case");
   const failed = orders.filter(({ outcome }) => outcome === "failed");

@@ -22,6 +22,9 @@ type Interval = readonly [from: number, to: number];
 /** One service's spans in a trace. */
 export interface Track {
   readonly service: NodeId;
+  /** The last two digits of the first span's ID, and of its parent's. */
+  readonly spanId: string;
+  readonly parentId: string | null;
   readonly spans: readonly Interval[];
   /** The parts of those spans that a child span covers. */
   readonly waits: readonly Interval[];
@@ -98,6 +101,8 @@ export const toMs = (time: Micros) => Math.round(time / MILLISECOND);
 const lengthOf = (intervals: readonly Interval[]) =>
   intervals.reduce((sum, [from, to]) => sum + to - from, 0);
 
+const shorten = (id: number) => formatId(id).slice(-2);
+
 export function tracksOf(trace: Trace): Track[] {
   const origin = Math.min(...trace.map(({ start }) => start));
   return SERVICES.flatMap((service) => {
@@ -116,8 +121,11 @@ export function tracksOf(trace: Trace): Track[] {
         .map((child): Interval => [within(child.start), within(child.start + child.duration)]);
     });
     const ms = lengthOf(spans);
+    const first = own[0]!;
     return {
       service,
+      spanId: shorten(first.span),
+      parentId: first.parent === null ? null : shorten(first.parent),
       spans,
       waits,
       ms,

@@ -36,7 +36,7 @@ function Photos({
   height,
 }: Props & { readonly hasExample: boolean }) {
   const isWide = width > 500;
-  const [left, count] = !isWide ? [28, 5] : hasExample ? [112, 6] : [36, 9];
+  const [left, count] = !isWide ? [28, 5] : hasExample ? [112, 6] : [36, 7];
   const photos = hasExample
     ? [{ id: 0, spans: services.map(({ id }) => id) }, ...traces.slice(1 - count)]
     : traces.slice(-count);
@@ -79,9 +79,10 @@ function Photos({
             <svg x={-wide / 2} width={wide} height={tall}>
               <rect width={wide} height={tall} style={{ fill: SCENERY.sun }} />
               <Person
-                look={id}
+                // The workers and the collector use all of the other looks.
+                look={Math.abs(id) % 2}
+                shirt="orange"
                 mood="happy"
-                shirt="blue"
                 x={wide / 2}
                 y={0.53 * tall}
                 size={tall}
@@ -178,7 +179,7 @@ function Picture({ facts, width, height }: PictureProps<Darkroom>) {
   const split = hasRoom ? 0.5 * height : height - 32;
   return (
     <>
-      <Scenery width={width} height={height} fill={SCENERY.velvet} />
+      <Scenery width={width} height={height} fill={SCENERY.wall} />
       {hasRoom && (
         <rect
           y={0.85 * height}

@@ -6,7 +6,6 @@ import {
   color,
   ExampleTag,
   Head,
-  Mark,
   Panel,
   Person,
   SCENERY,
@@ -151,7 +150,15 @@ function Picture({ width, height }: PictureProps<null>) {
               size={size}
             />
             {chosen.includes(name) && (
-              <Mark kind="check" x={step / 2 - size} y={-1.7 * size} size={1.3 * size} />
+              <rect
+                x={3 - step / 2}
+                y={-1.7 * size}
+                width={step - 6}
+                height={3.4 * size}
+                rx={8}
+                strokeWidth={5}
+                style={{ fill: "none", stroke: color("indigo") }}
+              />
             )}
           </Button>
         </At>

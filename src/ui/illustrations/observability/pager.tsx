@@ -91,6 +91,14 @@ function Picture({ width, height }: PictureProps<null>) {
       <Scenery width={width} height={height} rx={12} fill={isWon ? SCENERY.dawn : SCENERY.night} />
       <ExampleTag x={width - 10} y={20} anchor="end" size={13} />
       <Text x={14} y={1.5 * size} anchor="start" text={verdict} size={1.3 * size} />
+      <Text
+        x={14}
+        y={3.1 * size}
+        anchor="start"
+        text={`Your line: ${limit}× = ${limit}% bad = ${100 - limit}% good`}
+        hue="blue"
+        size={size}
+      />
       <Emblem
         name={isWon ? "sun" : "crescent-moon"}
         x={4.9 * step}

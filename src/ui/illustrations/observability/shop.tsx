@@ -6,7 +6,6 @@ import {
   color,
   EDGE,
   Emblem,
-  Head,
   Mark,
   Person,
   SCENERY,
@@ -135,7 +134,7 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
   const calm = isLab || hasBadOrders ? "neutral" : "happy";
   const mood = isDown ? "asleep" : isAlerting ? "worried" : calm;
   const name = you === "ops" ? "You" : "ops";
-  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 122, y: floor - 8 };
+  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 30, y: floor - 8 };
   const area = isWide
     ? { x: 5, y: floor + 6, width: 103, height: 204 }
     : { x: 66, y: floor - 30, width: 104, height: 32 };
@@ -162,9 +161,9 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
         </At>
       )}
       {!isWide && !isLab && (
-        <At x={20} y={floor - 10}>
-          <Head id="ops" look={7} mood={mood} size={28} />
-          <At scale={0.6}>
+        <At x={78} y={floor - 12}>
+          <Person id="ops" look={7} shirt="indigo" mood={mood} size={36} />
+          <At y={-8.5} scale={0.43}>
             <Hat />
           </At>
           <Text x={20} y={2} text={name} anchor="start" size={13} />

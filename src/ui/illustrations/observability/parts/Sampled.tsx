@@ -69,7 +69,7 @@ function Sampler({
         parcel(i, ROWS, 10.5 * step, true),
       )}
       {kept === 0 && (
-        <Emblem name="person-shrugging" x={11.5 * step} y={middle - 0.5 * step} size={1.8 * step} />
+        <Text x={11.5 * step} y={middle - 0.5 * step} text="No evidence" hue="gray" size={size} />
       )}
       <Chip
         x={11.5 * step}

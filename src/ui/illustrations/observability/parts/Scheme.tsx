@@ -38,7 +38,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
               x={16}
               y={-1.9 * size}
               anchor="start"
-              text={`Delay ${id} → ${caller}: ${delayOf(id, plan)} s (answer at ${end.toFixed(1)} s)`}
+              text={`With a ${delayOf(id, plan)} s delay, ${id} answers in ${end.toFixed(1)} s`}
               size={size}
             />
             <rect

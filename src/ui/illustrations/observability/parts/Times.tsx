@@ -1,6 +1,6 @@
 import type { Durations } from "../../../../protocols/observability/rooms.ts";
-import { At, Chip, color, Head } from "../../kit/index.ts";
-import { OUTCOMES } from "./OutcomeMark.tsx";
+import { At, Chip, color } from "../../kit/index.ts";
+import { OutcomeMark, OUTCOMES } from "./OutcomeMark.tsx";
 
 /** Draws each order's duration, with lines at the average, the limit, and the 99th percentile. */
 export function Times({
@@ -37,13 +37,11 @@ export function Times({
               style={{ fill: color(OUTCOMES[outcome].hue) }}
             />
             {width > 450 && (
-              <Head
+              <OutcomeMark
+                outcome={outcome}
                 x={8.5 + (i + 0.5) * step}
                 y={yOf(0) - 0.7 * mark}
                 size={mark}
-                // Look 0 is Alice, and these are other customers.
-                look={1 + (i % 7)}
-                mood={outcome === "good" ? "happy" : "sad"}
               />
             )}
           </g>

@@ -19,7 +19,9 @@ import { formatDuration } from "./duration.ts";
 import { OUTCOMES } from "./OutcomeMark.tsx";
 import { Paper, type SheetProps } from "./Paper.tsx";
 
-export const TRACE_ID = "Trace ID: a random label that groups related reports";
+export const TRACE_ID = "Trace ID: a random number that groups related reports";
+
+const parentOf = ({ parentId }: Track) => (parentId ? `parent ${parentId}` : "no parent");
 
 /** Draws one note for each service that has reported, and an empty spot for the others. */
 export function Notes({ evidence: { tracks, tag }, services, width, height }: SheetProps<"notes">) {
@@ -28,7 +30,6 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
   const [tall, x, size] = [height - 8, step / 2 - 2, step > 80 ? 16 : 13];
   const notes = services.map(({ id, emblem }, i) => {
     const track = tracks.find(({ service }) => service === id);
-    const caller = services.find(({ calls }) => calls.includes(id))?.id ?? "c1";
     const isSpan = track && tag && !isForChild;
     return (
       <At key={id} x={i * step + 2} y={4} opacity={track ? 1 : 0.65}>
@@ -50,7 +51,8 @@ export function Notes({ evidence: { tracks, tag }, services, width, height }: Sh
         )}
         {isSpan && (
           <>
-            <Text x={x} y={0.53 * tall} text={`called by\n${caller}`} size={size} weight={550} />
+            <Text x={x} y={0.48 * tall} text={`span ${track.spanId}`} size={size} hue="blue" />
+            <Text x={x} y={0.61 * tall} text={parentOf(track)} size={size} weight={550} />
             <Text
               x={x}
               y={0.82 * tall}
@@ -97,7 +99,8 @@ interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   /** The milliseconds that the full width stands for. */
   readonly length: number;
   readonly showsSelfTime: boolean;
-  readonly tellsChildTag: boolean;
+  /** Whether this trace introduces the IDs, so that even a child sees its tag. */
+  readonly explainsIds: boolean;
 }
 
 /** Returns up to five round times, in milliseconds, from 0 to `length`. */
@@ -112,7 +115,7 @@ function Waterfall({
   services,
   length,
   showsSelfTime,
-  tellsChildTag,
+  explainsIds,
   width,
   height,
 }: WaterfallProps) {
@@ -120,7 +123,7 @@ function Waterfall({
   const isWide = width > 450;
   const [left, right, size] = isWide
     ? [140, isForChild ? 100 : 90, 15]
-    : [88, isForChild ? 86 : 68, 13];
+    : [88, isForChild || tracks.some(({ spans }) => spans.length > 1) ? 86 : 68, 13];
   const top = height > 130 ? 32 : 22;
   const hasAxis = isWide && height > 170 && !isForChild;
   const bottom = height - (hasAxis ? 22 : 4);
@@ -142,7 +145,12 @@ function Waterfall({
   const hasFailed = tracks.some(({ failed }) => failed);
   const outcome = kind === "good" ? kind : hasFailed ? "failed" : "slow";
   const splits = showsSelfTime && (!hasFailed || tracks.length === services.length);
-  const rows = splits ? services.map((one) => one.id) : tracks.map((one) => one.service);
+  const hasSpan = (service: string) => tracks.some((one) => one.service === service);
+  // A missing parent keeps its row, or its child would seem to belong to the span above.
+  const rows = services
+    .filter((one) => splits || hasSpan(one.id) || one.calls.some(hasSpan))
+    .map((one) => one.id);
+  const showsSpanIds = explainsIds && !isForChild && step > 36;
   const callerOf = (service: string) =>
     services.find(({ calls }) => calls.includes(service))?.id ?? service;
   const yOf = (service: string) => top + step * (rows.indexOf(service) + 0.5);
@@ -153,7 +161,7 @@ function Waterfall({
         x={8}
         y={top / 2 + 2}
         anchor="start"
-        text={`${isReplacement ? "A second" : "A"} ${outcome} order${isForChild && !tellsChildTag ? "" : `: trace ${id}`}`}
+        text={`${isReplacement ? "A second" : "A"} ${outcome} order${isForChild && !explainsIds ? "" : `: trace ${id}`}`}
         size={size}
       />
       {hasAxis &&
@@ -166,22 +174,21 @@ function Waterfall({
       {splits && (
         <Text x={width - 6} y={top / 2 + 2} anchor="end" text="self time" size={13} hue="gray" />
       )}
-      {splits &&
-        services.map(
-          ({ id: service }, i) =>
-            !tracks.some((one) => one.service === service) && (
-              <At key={service} y={top + step * (i + 0.5)}>
-                <Text
-                  x={isWide ? 33 + 12 * depthOf(service) : 8 + 6 * depthOf(service)}
-                  anchor="start"
-                  text={service}
-                  size={size}
-                  hue="gray"
-                />
-                <Text x={width - 6} anchor="end" text="missing" size={size} hue="gray" />
-              </At>
-            ),
-        )}
+      {rows.map(
+        (service) =>
+          !hasSpan(service) && (
+            <At key={service} y={yOf(service)}>
+              <Text
+                x={isWide ? 33 + 12 * depthOf(service) : 8 + 6 * depthOf(service)}
+                anchor="start"
+                text={service}
+                size={size}
+                hue="gray"
+              />
+              <Text x={width - 6} anchor="end" text="missing" size={size} hue="gray" />
+            </At>
+          ),
+      )}
       {/* A band hangs each span from the part of its caller's span that waited for it. */}
       {tracks.flatMap(({ service, spans }) => {
         const caller = tracks.find((one) => one.service === callerOf(service));
@@ -200,13 +207,17 @@ function Waterfall({
                 />
               ));
       })}
-      {tracks.map(({ service, spans, waits, ms, selfMs, failed }) => {
+      {tracks.map((track) => {
+        const { service, spanId, spans, waits, ms, selfMs, failed } = track;
         const usual = baseline?.tracks.find((one) => one.service === service)?.ms ?? ms;
         const isSuspect = ms > 2 * usual;
         const isSlow = splits ? selfMs === most : isSuspect;
         const showsFailure = failed && !splits;
         const hue = showsFailure ? OUTCOMES.failed.hue : isSlow ? OUTCOMES.slow.hue : "blue";
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
+        const name = { x: indent + (isWide ? 25 : 0), anchor: "start" } as const;
+        const first = bar(spans[0]!);
+        const total = spans.length > 1 && !isForChild ? " total" : "";
         return (
           <At key={service} y={yOf(service)}>
             {isWide && (
@@ -216,13 +227,16 @@ function Waterfall({
                 size={Math.min(22, step - 2)}
               />
             )}
-            <Text x={indent + (isWide ? 25 : 0)} anchor="start" text={service} size={size} />
+            <Text {...name} y={showsSpanIds ? -8 : 0} text={service} size={size} />
+            {showsSpanIds && (
+              <Text {...name} y={9} text={parentOf(track)} size={size} weight={500} />
+            )}
             {spans.map((span, n) => (
               <Explained
                 key={n}
                 as={
                   splits
-                    ? isSlow && "Most self time: the span that spent the longest on its own"
+                    ? isSlow && "Most self time: the most time outside of child spans"
                     : failed
                       ? "Failed span: this service returned an error"
                       : !isSlow && "Span: one service’s part of an order, drawn below its caller"
@@ -232,14 +246,16 @@ function Waterfall({
                 <rect {...bar(span)} style={{ fill: isSuspect ? shade(hue) : color(hue) }} />
               </Explained>
             ))}
-            {isSuspect && bar(spans[0]!).width > 70 && (
+            {showsSpanIds && (
               <Text
-                x={bar(spans[0]!).x + 8}
-                anchor="start"
-                text="suspect"
+                x={first.x + first.width / 2}
+                text={first.width > 54 ? `span ${spanId}` : spanId}
                 fill={SURFACE}
                 size={size}
               />
+            )}
+            {isSuspect && first.width > 70 && (
+              <Text x={first.x + 8} anchor="start" text="suspect" fill={SURFACE} size={size} />
             )}
             {splits &&
               waits.map((wait, n) => (
@@ -276,7 +292,7 @@ function Waterfall({
                   ? isForChild
                     ? "gave up"
                     : "failed"
-                  : formatDuration(splits ? selfMs : ms, isForChild)
+                  : formatDuration(splits ? selfMs : ms, isForChild) + total
               }
               size={size}
               hue={hue === "blue" ? undefined : hue}
@@ -331,7 +347,7 @@ export function Timelines({
           baseline={timelines[i - 1]}
           length={length}
           showsSelfTime={evidence.showsSelfTime || (isSolved && !isLab)}
-          tellsChildTag={!isLab && timelines.every(({ kind }) => kind === "good")}
+          explainsIds={!isLab && timelines.every(({ kind }) => kind === "good")}
         />
       )}
     </At>
