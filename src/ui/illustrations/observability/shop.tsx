@@ -134,7 +134,7 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
   const calm = isLab || hasBadOrders ? "neutral" : "happy";
   const mood = isDown ? "asleep" : isAlerting ? "worried" : calm;
   const name = you === "ops" ? "You" : "ops";
-  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 30, y: floor - 8 };
+  const siren = isWide ? { x: 56, y: floor + 42 } : { x: isLab ? 86 : 122, y: floor - 8 };
   const area = isWide
     ? { x: 5, y: floor + 6, width: 103, height: 204 }
     : { x: 66, y: floor - 30, width: 104, height: 32 };
@@ -161,12 +161,12 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
         </At>
       )}
       {!isWide && !isLab && (
-        <At x={78} y={floor - 12}>
+        <At x={83} y={floor - 12}>
           <Person id="ops" look={7} shirt="indigo" mood={mood} size={36} />
           <At y={-8.5} scale={0.43}>
             <Hat />
           </At>
-          <Text x={20} y={2} text={name} anchor="start" size={13} />
+          <Text x={-17} y={4} text={name} anchor="end" size={13} />
         </At>
       )}
       {!isWide && isLab && <Text x={108} y={floor - 9} text="ops" anchor="start" size={13} />}
