@@ -56,7 +56,7 @@ test("the lab follows the end of the log, which a crashed server doesn’t have"
   expect(figureOf(play(scenario, "set servers 5", 0), "latest-slots")).toBeNull();
 });
 
-test("a bag names its seat, unless it’s a no-op", () => {
-  const { desks } = factsOf<Tarmac>("ballots", "4-no-op", 2.9);
-  expect(desks[1]!.bags.slice(0, 2)).toMatchObject([{ seat: undefined }, { seat: "30D" }]);
+test("C promises every ballot of a duel", () => {
+  const { attempts } = factsOf<Duel>("duel", "6-duel", 3);
+  expect(attempts.every(({ promisers }) => promisers.includes("n3"))).toBe(true);
 });

@@ -20,8 +20,6 @@ const [DESKS, SLOTS, BALLOTS] = [5, 4, 8];
 
 export interface Bag {
   readonly name: string;
-  /** The seat that the command books or looks up, if any. */
-  readonly seat: string | undefined;
   readonly ballot: number;
   /** Whether its server knows that it's chosen. */
   readonly isKnown: boolean;
@@ -119,7 +117,6 @@ function airportIn(
         return (
           entry && {
             name: shortName(entry.command),
-            seat: SEATS.find((seat) => seat === entry.command.request?.operation.key),
             ballot: entry.ballot,
             isKnown: entry.chosen,
           }
@@ -185,7 +182,7 @@ export const airport = historyMetric("airport", (history, world) =>
 export interface Tarmac extends Airport {
   /** How many promises the latest candidate has received, including its own. It's null if leaders skip phase 1. */
   readonly promises: number | null;
-  /** The picture shows either the seating charts or the entries' ballots. */
+  /** The picture shows either the seating charts or the servers' roles in a ballot. */
   readonly focus: "seats" | "ballots";
 }
 
@@ -226,6 +223,8 @@ export const trips = fixedPicture("trips", {
 export interface Attempt {
   readonly ballot: number;
   readonly owner: NodeId;
+  /** The other servers that promised this ballot. */
+  readonly promisers: readonly NodeId[];
   /** The servers that accepted slot 1 in this ballot. */
   readonly acceptors: readonly NodeId[];
 }
@@ -242,8 +241,14 @@ export const duel = defineChecks<typeof logEvents>().defineMetric<readonly Attem
     log: {
       preparing: (attempts, { ballot }, { node }) => [
         ...attempts.slice(1 - BALLOTS),
-        { ballot, owner: node, acceptors: [] },
+        { ballot, owner: node, promisers: [], acceptors: [] },
       ],
+      promised: (attempts, { ballot }, { node }) =>
+        attempts.map((one) =>
+          one.ballot === ballot && !one.promisers.includes(node)
+            ? { ...one, promisers: [...one.promisers, node] }
+            : one,
+        ),
       accepted: (attempts, { ballot, slot }, { node }) =>
         slot > 1
           ? attempts

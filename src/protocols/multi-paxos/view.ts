@@ -42,6 +42,14 @@ function contents({ entries, snapshot }: Excerpt): string {
   return entries.length > 2 ? `${entries.length} slots` : entries.map(inSlot).join(", ");
 }
 
+/** Describes a promise's contents. A single entry leaves room for the ballot in which it was accepted. */
+function report(excerpt: Excerpt): string {
+  const [entry, ...others] = excerpt.entries;
+  return entry && others.length === 0 && !excerpt.snapshot
+    ? `${inSlot(entry)} from ballot ${entry.ballot}`
+    : contents(excerpt);
+}
+
 const answer = { glyph: "circle", tone: "follower", legend: "answer" } as const;
 
 const messages: MessageStyles<MultiPaxosMessage> = {
@@ -54,7 +62,7 @@ const messages: MessageStyles<MultiPaxosMessage> = {
   Promise: {
     ...answer,
     label: (promise) =>
-      contents(promise) ? `promise: ${contents(promise)}` : `promise (ballot ${promise.ballot})`,
+      contents(promise) ? `promise: ${report(promise)}` : `promise (ballot ${promise.ballot})`,
   },
   Accept: {
     glyph: "square",

@@ -41,8 +41,8 @@ function useLayout({ facts, width, height }: PictureProps<Airport>) {
   const hasCharts = !isCrowded;
   const hasRemarks = isWide && !isCrowded && !isForChild;
   const terminal = isWide ? 92 : 58;
-  const server = isWide ? (hasRemarks ? 72 : 188) : isChallenge ? 118 : 46;
-  const serverWidth = isWide ? (isCrowded ? 112 : 76) : 54;
+  const server = isWide ? (hasRemarks ? 66 : 188) : isChallenge ? 118 : 44;
+  const serverWidth = isWide ? (isCrowded ? 118 : 82) : isCrowded ? 54 : 62;
   const [left, right] = [
     server + serverWidth + (hasRemarks ? 124 : 6),
     width - (hasCharts ? (isWide ? 122 : 84) : isChallenge ? 32 : 8),
@@ -71,8 +71,7 @@ function useLayout({ facts, width, height }: PictureProps<Airport>) {
     skipped,
     first: facts.first + skipped,
     isLab: facts.isLab,
-    // Ballots matter only once there is more than one.
-    hasBallots: !isCrowded && facts.desks.some(({ promised }) => promised > 1),
+    hasBallots: facts.desks.some(({ promised }) => promised > 0),
     top,
     bottom,
     pitch,
@@ -104,7 +103,7 @@ function Row({
   const { server, serverWidth, left, right, span, pitch, slots, skipped, first, isWide, isLab } =
     layout;
   const Chart = isLab ? SeatList : Cabin;
-  const ballot = `${isWide || promised < 10 ? "ballot " : "b"}${promised}`;
+  const ballot = `promised${isWide ? " " : "\n"}${promised}`;
   const bag = Math.min(isWide ? 60 : 52, pitch - (pitch < 50 ? 9 : 20));
   const wide = span - (isWide ? 0.17 * span : 3);
   const x = server + serverWidth / 2;
@@ -136,17 +135,16 @@ function Row({
           {!isWide && !isCrowded && (isHidden || promised === 0) && (
             <ServerFace state={state} scale={0.8} />
           )}
-          {isFlat && <ServerFace state={state} x={-32} scale={0.7} />}
-          {!isHidden && !isForChild && pitch > 44 && (
-            <Explained as={promised > 0 && "Server’s ballot: the highest one that it has promised"}>
-              <Text
-                weight={500}
-                x={isFlat ? 21 : 0}
-                y={hasRemarks ? 14 : 0}
-                text={promised > 0 ? ballot : isWide ? role : ""}
-                size={13}
-              />
-            </Explained>
+          {isFlat && <ServerFace state={state} x={-36} scale={0.7} />}
+          {!isWide && isCrowded && <ServerFace state={state} scale={0.4} />}
+          {!isHidden && !isForChild && (isWide ? pitch > 44 : !isCrowded) && (
+            <Text
+              weight={500}
+              x={isFlat ? 20 : 0}
+              y={hasRemarks ? 14 : 0}
+              text={promised > 0 ? ballot : isWide ? role : ""}
+              size={13}
+            />
           )}
         </Machine>
       )}

@@ -18,6 +18,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { ballotHue } from "./parts/hues.ts";
 import { ServerFace } from "./parts/ServerFace.tsx";
 
 const STEPS = 8;
@@ -25,7 +26,8 @@ const STEPS = 8;
 function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Duel>) {
   const isWide = width > 500;
   const [span, floor] = [(width - 16) / STEPS, height - 30];
-  const lowest = 56 + 26 * quorum;
+  const lowest = (isWide ? 56 : 68) + 26 * quorum;
+  const promised = attempts.findLast(({ promisers }) => promisers.includes("n3"));
   const isWaiting = useEnvironment().nodeOf("c1")?.waitingSince !== undefined;
   const isStuck = attempts.length > 2 && isWaiting;
   const rise = (floor - lowest - 78) / (STEPS - 1);
@@ -40,12 +42,27 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
         mood={isStuck ? "worried" : undefined}
       />
       <Speech id="c1" x={0.1 * width + 0.1 * height} y={0.17 * height} side="right" />
+      <At x={0.57 * width} y={isWide ? 48 : 28}>
+        <Machine id="n3" width={isWide ? 74 : 44} height={isWide ? 56 : 46}>
+          <ServerFace state="follower" scale={isWide ? 1 : 0.6} />
+        </Machine>
+        {promised && (
+          <Chip
+            x={isWide ? -44 : -27}
+            y={-12}
+            anchor="end"
+            text={`promised ${promised.ballot}`}
+            hue={ballotHue(promised.ballot)}
+            size={isWide ? 16 : 13}
+          />
+        )}
+      </At>
       <Text x={width / 2} y={height - 15} text={`Each ballot needs ${quorum} servers to accept.`} />
       {attempts.map(({ ballot, owner, acceptors }, i) => {
         const top = floor - lowest - i * rise;
         const isChosen = acceptors.length >= quorum;
         const isOutbid = !isChosen && attempts.some((other) => other.ballot > ballot);
-        const hue = owner === attempts[0]!.owner ? "orange" : "purple";
+        const hue = ballotHue(ballot);
         return (
           <At key={ballot} x={8 + (i + 0.5) * span}>
             <rect
@@ -77,11 +94,18 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
                 />
               </Machine>
             )}
-            <Text y={top + 16} text={isWide ? `ballot ${ballot}` : String(ballot)} size={16} />
+            <Text
+              y={top + (isWide ? 16 : 20)}
+              text={`ballot${isWide ? " " : "\n"}${ballot}`}
+              size={isWide ? 16 : 13}
+            />
             {Array.from({ length: quorum }, (_, k) => (
               <Explained
                 key={k}
-                as={k < acceptors.length && "Vote: this server accepted the booking in this ballot"}
+                as={
+                  k < acceptors.length &&
+                  "Accepted: this server accepted the booking in this ballot"
+                }
               >
                 <Chip
                   y={floor - 42 - 25 * k}
@@ -94,16 +118,14 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
               </Explained>
             ))}
             {isChosen && <Mark kind="check" y={top + 40 + span / 3} size={0.7 * span} />}
-            {(isChosen || isOutbid) &&
-              (isWide ? (
-                <Text
-                  y={floor - 15}
-                  text={isChosen ? "chosen" : "outbid"}
-                  hue={isChosen ? "good" : "bad"}
-                />
-              ) : (
-                <Mark y={floor - 15} kind={isChosen ? "check" : "cross"} />
-              ))}
+            {(isOutbid || (isChosen && isWide)) && (
+              <Text
+                y={floor - 15}
+                text={isChosen ? "chosen" : "outbid"}
+                hue={isChosen ? "good" : "bad"}
+                size={isWide ? 15 : 13}
+              />
+            )}
           </At>
         );
       })}

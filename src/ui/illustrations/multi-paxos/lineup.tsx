@@ -11,14 +11,13 @@ import {
   SCENERY,
   Scenery,
   Text,
-  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { ROLE_HUES } from "./parts/hues.ts";
+import { commandHue, ROLE_HUES } from "./parts/hues.ts";
 import { describeLogs } from "./parts/logs.ts";
-import { Belt, Suitcase } from "./parts/Luggage.tsx";
+import { Belt, CarryOn, Suitcase } from "./parts/Luggage.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 
@@ -37,6 +36,7 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
     members.accepted.length > 0
       ? members.promised
       : desks.filter((desk) => desk.promised === ballot).map(({ id }) => id);
+  const inset = width > 500 ? 10 : 4;
   const bands = [
     { ids: members.accepted, phase: 2, hue: "orange", top: 0.235, label: 0.3 },
     { ids: promised, phase: 1, hue: "purple", top: 0.365, label: 0.92 },
@@ -55,10 +55,10 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
         {starts.map((start, k) => (
           <rect
             key={start}
-            x={start * span + 2}
+            x={start * span + inset}
             y={top * height}
-            width={(ends[k]! - start + 1) * span - 4}
-            height={0.62 * height}
+            width={(ends[k]! - start + 1) * span - 2 * inset}
+            height={0.615 * height}
             rx={14}
             strokeWidth={3}
             strokeDasharray={isShort ? "8 8" : undefined}
@@ -149,7 +149,7 @@ function Missing({ facts: { desks }, width, height }: PictureProps<Airport>) {
   });
 }
 
-/** Draws the two passengers, and the ticket that the learner gives to one of them. */
+/** Draws the two passengers with their bags. The learner proposes one of them. */
 function Counter({ width, height }: PictureProps<Airport>) {
   const size = 0.19 * height;
   return (
@@ -165,14 +165,18 @@ function Counter({ width, height }: PictureProps<Airport>) {
           >
             <Person id={id} size={size} mood="neutral" />
             <Text y={size / 2 + 13} text={id} />
+            <At x={(0.5 - i) * 0.9 * size} y={0.36 * size} scale={size / 50}>
+              <CarryOn hue={commandHue(PASSENGERS[i]!)} />
+            </At>
           </Clickable>
         </At>
       ))}
-      <At x={width / 2} y={8}>
-        <Token choices={PASSENGERS} x={-54} y={-28} width={108} height={56}>
-          <Chip text="Slot 1" hue="orange" look="solid" size={22} />
-        </Token>
-      </At>
+      <Text
+        x={width / 2}
+        y={8}
+        text={"Whose booking\ngoes in slot 1?"}
+        size={width > 500 ? 22 : 16}
+      />
     </At>
   );
 }
@@ -224,7 +228,7 @@ function Picture(picture: PictureProps<Airport>) {
               {isHidden(desk, deciding) ? (
                 <Mark kind="unknown" size={32} />
               ) : bag ? (
-                <Suitcase bag={bag} width={62} height={46} hasBallots={you !== null} />
+                <Suitcase bag={bag} width={62} height={46} hasBallots />
               ) : (
                 <Text y={10} text="empty" hue="gray" weight={500} size={13} />
               )}

@@ -130,7 +130,7 @@ function Picture({ width, height }: PictureProps<null>) {
             />
           )}
           <Suitcase
-            bag={{ name: command, seat: undefined, ballot: 1, isKnown: i < chosen }}
+            bag={{ name: command, ballot: 1, isKnown: i < chosen }}
             width={0.8 * span}
             height={bag}
             hasBallots={false}

@@ -115,7 +115,12 @@ function Picture({ width, height }: PictureProps<null>) {
         </At>
       ))}
       <At x={isWide ? 70 : 34} y={desk + 3}>
-        <Machine id={leader} width={isWide ? 84 : 52} height={isWide ? 54 : 46}>
+        <Machine
+          id={leader}
+          width={isWide ? 84 : 52}
+          height={isWide ? 54 : 46}
+          isLeader={hasPromises}
+        >
           <ServerFace state={hasPromises ? "leader" : "candidate"} scale={isWide ? 1 : 0.7} />
         </Machine>
       </At>

@@ -79,7 +79,12 @@ export function Gate({ desk, facts, isWide, isMirrored, hasSlotNumbers }: GatePr
           <At key={i} x={3 + (i + 0.5) * span}>
             {one && (
               <At y={belt - bag / 2}>
-                <Suitcase bag={one} hasBallots={!hasChart} width={0.9 * span} height={bag} />
+                <Suitcase
+                  bag={one}
+                  hasBallots={facts.promises !== null}
+                  width={0.9 * span}
+                  height={bag}
+                />
               </At>
             )}
             {hasSlotNumbers && (

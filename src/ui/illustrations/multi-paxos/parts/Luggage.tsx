@@ -24,7 +24,7 @@ interface Size {
   readonly height: number;
 }
 
-/** Draws a centered entry, with its ballot or else its seat. It's dashed until its server knows that it's chosen. */
+/** Draws a centered entry, with the ballot in which it was accepted. It's dashed until its server knows that it's chosen. */
 export function Suitcase({
   bag,
   width,
@@ -34,8 +34,9 @@ export function Suitcase({
   const { isForChild } = useEnvironment();
   const hue = commandHue(bag.name);
   const fill = bag.isKnown ? SURFACE : "var(--ink)";
-  const ballot = `${width > (bag.ballot < 10 ? 52 : 62) ? "ballot " : "b"}${bag.ballot}`;
-  const detail = height >= 32 && !isForChild && (hasBallots ? ballot : bag.seat);
+  const isTight = width <= (bag.ballot < 10 ? 52 : 62);
+  const detail =
+    height >= 32 && !isForChild && hasBallots && `${isTight ? "b" : "ballot "}${bag.ballot}`;
   const size = height > 56 && width > 80 ? 20 : height > 44 && width > 52 ? 17 : 13;
   return (
     <>
@@ -70,7 +71,11 @@ export function Suitcase({
         />
       </Explained>
       <Text y={detail ? -0.55 * size : 0} text={bag.name} size={size} fill={fill} />
-      {detail && <Text y={0.62 * size} text={detail} size={13} weight={500} fill={fill} />}
+      {detail && (
+        <Explained as={isTight && !bag.isKnown && "Ballot: “b1” means accepted in ballot 1"}>
+          <Text y={0.62 * size} text={detail} size={13} weight={500} fill={fill} />
+        </Explained>
+      )}
     </>
   );
 }

@@ -31,7 +31,7 @@ export function NewBooking({ at: [x, y], log: [left, top], span, height }: NewBo
       <At x={x} y={y}>
         <Token choices={choices} x={-42} y={-30} width={84} height={56}>
           <Suitcase
-            bag={{ name: "Bob", seat: "30D", ballot: 0, isKnown: false }}
+            bag={{ name: "Bob", ballot: 0, isKnown: false }}
             width={68}
             height={40}
             hasBallots={false}

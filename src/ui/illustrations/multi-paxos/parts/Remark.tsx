@@ -4,7 +4,7 @@ import { Bubble, useEnvironment, type Traveler } from "../../kit/index.ts";
 /** Breaks a message's label into short lines. */
 const wrapped = (label: string) =>
   label.includes(": ")
-    ? label.replace(": ", ":\n").replace(", ", ",\n")
+    ? label.replace(": ", ":\n").replace(", ", ",\n").replace(" from ", "\nfrom ")
     : label.replace(/ (in |\(|slot)/, "\n$1");
 
 const linkOf = ({ from, to }: Traveler) => [from, to].toSorted().join();

@@ -91,19 +91,26 @@ export function Terminal({
     verdicts[0] === "two values" &&
     !nodeOf(id)?.waitingSince &&
     nodeOf(id)?.outcomes?.latest.note === "confirmed";
+  const isErased = (id: string) =>
+    !isLab &&
+    verdicts[0] === "two values" &&
+    !nodeOf(id)?.waitingSince &&
+    nodeOf(id)?.annotation === "stale";
   const aboard = CLIENTS.filter(
     (id) => !isLab && !isDisputed && !isRobbed(id) && isSeated(id) && nodeOf(id)?.outcomes,
   );
   const inFront = newest?.chart[0]?.passenger === "Bob" ? "c2" : "c1";
   // The front window is seat 12F.
   const windows = aboard.map((id) => ({ id, x: id === inFront ? 38 : -42 }));
-  const isBumped = (id: string) =>
+  const hasHandedOver = (id: string) =>
     !isLab && id === "c1" && desks.some(({ chart }) => chart[0]?.passenger === "Bob");
   const isOutdated = (id: string) =>
-    isBumped(id) && !nodeOf(id)?.waitingSince && nodeOf(id)?.outcomes?.latest.note === "confirmed";
+    hasHandedOver(id) &&
+    !nodeOf(id)?.waitingSince &&
+    nodeOf(id)?.outcomes?.latest.note === "confirmed";
   // Bob books last, so the plane leaves once he's aboard and Alice has her answer, even if she has no seat.
   // After a crash or a rival booking, that answer has to come from her check-in.
-  const needsCheckIn = isBumped("c1") || desks.some(({ role }) => role === "down");
+  const needsCheckIn = hasHandedOver("c1") || desks.some(({ role }) => role === "down");
   const answer = nodeOf("c1")?.outcomes?.latest;
   const isFlying =
     !isDisputed &&
@@ -112,11 +119,11 @@ export function Terminal({
     (!needsCheckIn || answer.note !== "confirmed");
   const moodOf = (id: string) => {
     if (isDisputed) return "worried";
-    if (isRobbed(id)) return "sad";
+    if (isRobbed(id) || isErased(id)) return "sad";
     const since = nodeOf(id)?.waitingSince?.[0];
     if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";
     if (isOutdated(id)) return "neutral";
-    return isBumped(id) ? (isForChild ? "neutral" : "sad") : undefined;
+    return hasHandedOver(id) ? "neutral" : undefined;
   };
   const isWide = width > 500;
   const size = height - 22;
@@ -159,17 +166,21 @@ export function Terminal({
               time={time}
             />
           )}
-          {isRobbed(id) && (
+          {(isRobbed(id) || isErased(id)) && (
             <Bubble
               x={(0.5 - i) * 0.85 * size}
               y={2}
               side={i === 0 ? "right" : "left"}
-              text={"But it was\nconfirmed!"}
+              text={
+                isErased(id)
+                  ? `My ${isForChild ? "ride" : "booking"}\nis gone!`
+                  : "But it was\nconfirmed!"
+              }
               hue="bad"
               size={isWide ? 15 : 13}
             />
           )}
-          {!isOutdated(id) && !isRobbed(id) && (
+          {!isOutdated(id) && !isRobbed(id) && !isErased(id) && (
             <Speech
               id={id}
               x={(0.5 - i) * 0.85 * size}

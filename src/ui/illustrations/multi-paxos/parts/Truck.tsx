@@ -14,7 +14,7 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { commandHue } from "./hues.ts";
-import { entriesOf, verbOf } from "./labels.ts";
+import { entriesOf, reportedBallotOf, verbOf } from "./labels.ts";
 
 /** Returns what a helper calls out in the child's story. */
 function callOf(message: Traveler): string {
@@ -29,6 +29,7 @@ function callOf(message: Traveler): string {
 function Cargo({ message, hue }: { readonly message: Traveler; readonly hue: Hue }) {
   const entries = entriesOf(message);
   const [entry] = entries;
+  const ballot = reportedBallotOf(message);
   if (entry && entries.length === 1)
     return (
       <>
@@ -39,9 +40,13 @@ function Cargo({ message, hue }: { readonly message: Traveler; readonly hue: Hue
         />
         <Chip
           y={-19}
-          text={`${entry.name}\nslot ${entry.slot}`}
+          text={
+            ballot
+              ? `${entry.name}, slot ${entry.slot}\nballot ${ballot}`
+              : `${entry.name}\nslot ${entry.slot}`
+          }
           hue={commandHue(entry.name)}
-          width={54}
+          width={ballot ? 80 : 54}
           size={13}
         />
       </>
@@ -112,7 +117,7 @@ export function Truck({ message, paint, heading, isWide }: TruckProps) {
   const cab = isWide ? 22 : 12;
   return (
     <At x={(-heading * cab) / 2} scale={isWide ? 1.12 : 1}>
-      <At y={-28}>
+      <At x={reportedBallotOf(message) ? 6 * heading : 0} y={-28}>
         <Cargo message={message} hue={hue} />
       </At>
       <Explained as="Truck: a message between servers, with its contents on top">
