@@ -5,6 +5,8 @@ import { adviceOn, exampleOf, periodsOf } from "./trail.ts";
 const track = (service: string, failed: boolean) => ({
   service,
   failed,
+  spanId: service,
+  parentId: null,
   spans: [],
   waits: [],
   ms: 0,
