@@ -40,7 +40,7 @@ export const terms: readonly Term[] = [
     about: TOPIC,
     eli5: "Mail a card for each change, and your friend makes the same change.",
     expert:
-      "An update is prepared at its source and applied at every replica. Concurrent operations must commute, and each one must be delivered exactly once, in causal order.",
+      "An update is prepared at its source and applied at every replica. Concurrent operations must commute, and each one must be delivered exactly once, usually in causal order.",
     related: ["state-based", "causal-delivery", "crdt"],
   },
   {
