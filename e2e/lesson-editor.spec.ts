@@ -54,7 +54,7 @@ test("an instructor changes a sentence and shares it", async ({ page, browser })
   // Finishing a scene of the copy doesn't count for the real lesson, whose text is unchanged.
   await student.getByRole("button", { name: /^Scene 7:/ }).click();
   await expect(student).toHaveURL(/scene=7\.1$/);
-  for (const at of [/scene=7\.2$/, /scene=8\.1$/]) {
+  for (const at of [/scene=7\.2$/, /scene=7\.3$/, /scene=8\.1$/]) {
     await expect(reader.caption).toHaveAttribute("aria-busy", "false");
     await reader.button("Next").click();
     await expect(student).toHaveURL(at);
