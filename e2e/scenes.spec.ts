@@ -3,6 +3,7 @@
  * large cluster.
  */
 import { expect, test } from "@playwright/test";
+import { formatPosition } from "../src/ui/store/scene-positions.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader, scenesOf } from "./pages/reader.ts";
 
@@ -72,3 +73,31 @@ for (const lesson of ["quorum", "consistent-hashing", "gossip"]) {
     expect(lab.consoleErrors).toEqual([]);
   });
 }
+
+test("the longest opening cards fit on a laptop without scrolling", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.setViewportSize({ width: 1280, height: 800 });
+  for (const lesson of ["sharding", "raft-membership"]) {
+    await page.goto(`./#/${lesson}`);
+    await reader.waitForBeat(scenesOf(lesson).opening.caption);
+    await expect(reader.text.locator("p", { hasText: "Know first" })).toBeInViewport({ ratio: 1 });
+  }
+});
+
+test("a scene's last question hides the exercise's task until it's answered", async ({ page }) => {
+  const lesson = scenesOf("causal-broadcast");
+  const scene = lesson.scenes.findIndex(
+    ({ parts, turn }) => turn && parts.at(-1)!.type === "question",
+  );
+  const { parts } = lesson.scenes[scene]!;
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto(
+    `./#/causal-broadcast?scene=${formatPosition(lesson, { scene, part: parts.length - 1 })}`,
+  );
+  const preview = page.getByText("Up next");
+  await expect(preview).toBeAttached();
+  await expect(new Reader(page).caption).toHaveAttribute("aria-busy", "false");
+  await expect(preview).toBeHidden();
+  await new Reader(page).button("Show answer").click();
+  await expect(preview).toBeVisible();
+});

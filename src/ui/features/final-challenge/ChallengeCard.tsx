@@ -45,7 +45,7 @@ function Targets({ player }: Props) {
       <p className={styles.scored}>
         <Medal rank={3} />
         <span>
-          Pass every round with one plan to win a medal.
+          Pass every round to win a medal.
           <br />
           <b>Your score:</b> {scoring.label} ({scoring.gold < scoring.silver ? "lower" : "higher"}{" "}
           is better)

@@ -32,7 +32,7 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
   return (
     <div className={styles.schedule} role="group" aria-label="Schedule">
       <p className={styles.hint}>
-        Drag {timed.length > 1 ? "each marker" : "the marker"} to its moment.
+        Drag to choose when {timed.length > 1 ? "each move" : "the move"} happens.
       </p>
       <div ref={box} className={styles.axis} aria-hidden="true">
         {timeTicks(axis.from, axis.to, Math.min(MAX_TICKS, length / TICK_SPACING)).map(

@@ -22,6 +22,7 @@ export function Turn({ part }: TurnProps) {
     role,
     toy,
     settled,
+    answer,
   } = useStore(useLessonPlayer().state);
   const { turn, rolePlay, parts } = lesson?.scenes[scene] ?? {};
   if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
@@ -31,12 +32,13 @@ export function Turn({ part }: TurnProps) {
   // A toy or a puzzle is already a task, so a second one would compete, and the button could seem to start it.
   if (toy || (here?.type === "beat" && here.isPuzzle))
     return <p className={styles.optional}>“Your turn” opens the next exercise.</p>;
+  const isUnanswered = here?.type === "question" && !(answer && here.answers[answer.option]?.right);
   return (
     <section
       className={styles.offer}
       aria-label="Your turn"
-      // The task could give away how the step ends. It keeps its place so that the legend holds still.
-      style={{ visibility: settled ? undefined : "hidden" }}
+      // The task could give away how the step ends, or the answer. It keeps its place so that the legend holds still.
+      style={{ visibility: settled && !isUnanswered ? undefined : "hidden" }}
     >
       <h3 className={styles.where}>Up next: your turn</h3>
       <Text html={(turn ?? rolePlay)?.task ?? ""} />
