@@ -118,3 +118,31 @@ test("the stopwatch runs from the request to its result", () => {
     facts: { wait: { asked: 1_000_000, answered: 2_000_000 } },
   });
 });
+
+test("a backup rejects a new view that contradicts its own envelopes", () => {
+  const oslo = { certificate: { request: "Oslo" } };
+  const facts = { changes: [oslo, oslo, { certificate: null }], outcome: { kept: "Rome" } };
+  expect(figure("audit", "4-lying-heir", 2.25)).toMatchObject({
+    facts: { ...facts, audit: { isRefused: false } },
+  });
+  expect(figure("audit", "4-lying-heir", 2.31)).toMatchObject({
+    facts: { ...facts, audit: { isRefused: true } },
+  });
+  expect(figure("next-desk", "4-lying-heir", 3.41)).toMatchObject({
+    facts: { id: "r2", outcome: { kept: "Oslo" } },
+  });
+});
+
+test("the lying primary supplies the third commit", () => {
+  const shipped = { commits: { voters: expect.arrayContaining(["r0", "r1", "r2"]) } };
+  expect(figure("roads-and-votes", "3-two-orders", 1.45)).toMatchObject({
+    facts: { banks: [{}, shipped, shipped, { hasCertificate: false }] },
+  });
+});
+
+test("views fail until the timeout has doubled", () => {
+  const late = { timeout: 1_000_000, isLate: true };
+  expect(figure("turns", "8-slower-network", 7.3)).toMatchObject({
+    facts: { turns: [late, late, { primary: "r2", timeout: 2_000_000, isLate: false }] },
+  });
+});

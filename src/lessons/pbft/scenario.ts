@@ -15,9 +15,9 @@ import {
 import { client, KEY } from "../../protocols/pbft/client.ts";
 import { checkpoint, envelopes, evidence, replies } from "../../protocols/pbft/close-ups.ts";
 import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
-import { desk } from "../../protocols/pbft/desk.ts";
+import { audit, desks } from "../../protocols/pbft/desk.ts";
 import { inbox } from "../../protocols/pbft/inbox.ts";
-import { timedBanks, waits } from "../../protocols/pbft/costs.ts";
+import { timedBanks, turns, waits } from "../../protocols/pbft/costs.ts";
 import { forgery } from "../../protocols/pbft/forgery.ts";
 import { health } from "../../protocols/pbft/health.ts";
 import { phases } from "../../protocols/pbft/figures.ts";
@@ -103,7 +103,8 @@ export const scenario = lesson({
     throughput,
     health,
     ...towns,
-    desk,
+    ...desks,
+    audit,
     inbox,
     timedBanks,
     transfer,
@@ -118,6 +119,7 @@ export const scenario = lesson({
     evidence,
     pattern,
     waits,
+    turns,
   ],
   dashboard: ["phases", "throughput"],
   byzantineBehaviors,

@@ -67,6 +67,8 @@ export interface Banks {
 
 export interface Roads extends Pick<Banks, "banks" | "hidesLiars" | "isSplit"> {
   readonly cities: readonly [string, string];
+  /** Whether each bank shows the votes that it counted in its latest phase. */
+  readonly showsVotes?: boolean;
 }
 
 const clients = nodeSelectors<ClientContext>("client");
@@ -178,6 +180,7 @@ const honestBanks = (id: string, look: Pick<Banks, "detail" | "between" | "phase
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
   honestBanks("logs", { detail: "logs" }),
+  honestBanks("logs-on-read", { detail: "logs", follows: 2 }),
   honestBanks("votes-on-read", { detail: "votes", follows: 2 }),
   honestBanks("votes", { detail: "votes" }),
   honestBanks("banks", { detail: "views" }),
@@ -203,6 +206,10 @@ export const towns = [
   }),
   figureMetric("bern-or-lima", (world) => roadsIn(world, ["Bern", "Lima"], false)),
   figureMetric("roads", splitIn),
+  figureMetric("roads-and-votes", (world): Illustration<Roads> => {
+    const picture = splitIn(world);
+    return { ...picture, facts: { ...picture.facts, showsVotes: true } };
+  }),
   figureMetric("heist", heistIn),
   figureMetric("convoy", (world) => ({ ...heistIn(world), name: "pbft/convoy" })),
 ];

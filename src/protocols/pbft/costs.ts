@@ -1,7 +1,9 @@
 /** Collects the facts for the pictures of the time for which a primary can delay a request. */
-import { defineChecks, type Illustration, type Micros } from "#sdk";
+import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
 import { banksIn, type Bank, type Banks } from "./banks.ts";
-import { stallOf, TIMEOUT } from "./replica.ts";
+import { stallOf, TIMEOUT, timeoutOf } from "./replica.ts";
+import { replicas } from "./selectors.ts";
+import { primaryOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
 const { defineMetric } = defineChecks<typeof logEvents>();
@@ -53,6 +55,57 @@ export const waits = defineMetric<Wait>({
       banks: banksIn(world, false).facts.banks,
       stall: stallOf(world.settings),
       timeout: TIMEOUT,
+    },
+  }),
+});
+
+/** One backup's wait for the first request in one view. */
+interface Turn extends Pick<Wait, "ended" | "isLate"> {
+  readonly view: number;
+  readonly began: Micros;
+}
+
+export interface Turns {
+  readonly id: NodeId;
+  readonly turns: readonly (Turn & { readonly primary: NodeId; readonly timeout: Micros })[];
+}
+
+const WAITER = "r3";
+/** The picture has room for this many views. */
+const TURNS = 3;
+
+const endTurn = (turns: readonly Turn[], ended: Micros, isLate: boolean): readonly Turn[] =>
+  turns.map((turn) => ({ ended, isLate, ...turn }));
+
+/** Compares a backup's wait for the first request with its timeout, in one view after another. */
+export const turns = defineMetric<readonly Turn[]>({
+  id: "turns",
+  current: true,
+  start: () => [],
+  on: {
+    deliver: (all, { node, time }) =>
+      node === WAITER && all.length === 0 ? [{ view: 0, began: time }] : all,
+    log: {
+      entered: (all, { view }, { node, time }) =>
+        node === WAITER && all.length < TURNS && all.at(-1)?.isLate
+          ? [...all, { view, began: time }]
+          : all,
+      executed: (all, _, { node, time }) => (node === WAITER ? endTurn(all, time, false) : all),
+      timeout: (all, _, { node, time }) => (node === WAITER ? endTurn(all, time, true) : all),
+    },
+  },
+  read: () => [],
+  figure: (all, world): Illustration<Turns> => ({
+    type: "illustration",
+    name: "pbft/turns",
+    title: "Will any primary be fast enough?",
+    facts: {
+      id: WAITER,
+      turns: all.map((turn, attempts) => ({
+        ...turn,
+        primary: primaryOf({ replicas: replicas.names(world) }, turn.view),
+        timeout: timeoutOf({ attempts }),
+      })),
     },
   }),
 });

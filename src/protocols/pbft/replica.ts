@@ -65,7 +65,7 @@ import {
 /** The paper’s T, in local µs. */
 export const TIMEOUT = SECOND;
 /** The timeout doubles with each view that fails. */
-export const timeoutOf = ({ attempts }: Replica): Micros =>
+export const timeoutOf = ({ attempts }: Pick<Replica, "attempts">): Micros =>
   TIMEOUT * power(2, Math.max(0, attempts - 1));
 /** The delay before a status message. It leaves time to retransmit lost messages before the view timeout. */
 const STATUS = 700 * MILLISECOND;

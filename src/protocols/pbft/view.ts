@@ -64,7 +64,7 @@ const messages: MessageStyles<PbftMessage> = {
     glyph: "diamond",
     tone: "client",
     label: ({ operation }) =>
-      operation.f === "read" ? "Where to?" : `Ship to ${formatValue(operation.value)}`,
+      operation.f === "read" ? "Where is it?" : `Ship to ${formatValue(operation.value)}`,
   },
   PrePrepare: {
     glyph: "triangle",
@@ -216,7 +216,7 @@ function message(sent: Message): MessageView {
 function waitingText({ operation, results }: Client): string {
   const heard = [...new Set(Object.values(results).map(formatValue))];
   if (operation!.f !== "read") return `Ship to ${formatValue(operation!.value)} …`;
-  return heard.length > 0 ? `${heard.join(" or ")}?` : "Where to?";
+  return heard.length > 0 ? `${heard.join(" or ")}?` : "Where is it?";
 }
 
 export const renderers = {

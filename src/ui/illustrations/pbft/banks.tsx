@@ -152,14 +152,16 @@ function Picture(picture: PictureProps<Banks>) {
     to !== reader &&
     fate === "flying" &&
     !actionOn({ type: "message", id });
-  const faint = [
-    ...letters.filter(isFaint),
-    ...inBackground(picture).filter(({ from, to }) => doors.has(from) && doors.has(to)),
-  ].filter(({ from, to }) => !isCut(from, to));
   // In a close-up, one letter follows the link, and the other passes below it.
   const bend = between ? (isWide ? 34 : 21) : 10;
   const isOnLink = (from: string, to: string): boolean =>
     !isLab && !!bankOf(from) && !!bankOf(to) && !!actionOn({ type: "link", from, to });
+  // Faint letters would hide the links that the learner can cut.
+  const isCutting = !isChallenge && banks.some(({ id }, i) => i > 0 && isOnLink(banks[0]!.id, id));
+  const faint = [
+    ...letters.filter(isFaint),
+    ...inBackground(picture).filter(({ from, to }) => doors.has(from) && doors.has(to)),
+  ].filter(({ from, to }) => !isCutting && !isCut(from, to));
   const bendOf = (from: string, to: string): number => {
     const [[x, y], [toX, toY]] = [doors.get(from)!, doors.get(to)!];
     // A letter follows a link that the learner can cut.
@@ -382,7 +384,7 @@ function Picture(picture: PictureProps<Banks>) {
                 x={width / 2}
                 y={seat(i) + (i === 0 ? 18 : -18)}
                 side={i === 0 ? "below" : "above"}
-                max={90}
+                max={100}
                 size={13}
               />
             ))}

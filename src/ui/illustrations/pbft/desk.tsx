@@ -3,6 +3,7 @@ import type { Desk } from "../../../protocols/pbft/desk.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Crown,
@@ -10,6 +11,7 @@ import {
   Envelope,
   Head,
   hueOf,
+  Mark,
   SCENERY,
   Scenery,
   Text,
@@ -21,19 +23,25 @@ import { Building, Ticket } from "./parts/Building.tsx";
 import { kindOf } from "./parts/letters.ts";
 import { OpenLetter } from "./parts/OpenLetter.tsx";
 
-function verdictOf({ changes, needs, outcome }: Desk): string {
+function verdictOf({ changes, needs, outcome, audit }: Desk): string {
   if (!outcome) return `${changes.length} of ${needs} so far`;
+  if (audit) return `new-view:\n#1 ${outcome.kept ?? "is free"}`;
   return outcome.kept === null ? "No proof, so\n#1 is free" : `#1 must stay\n${outcome.kept}`;
 }
 
 function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
-  const { id, needs, changes, outcome } = facts;
+  const { id, needs, changes, outcome, audit } = facts;
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [scale, size, font] = isWide ? [1.6, 130, 24] : [1, 84, 16];
   const [row, floor] = [0.29 * height, 0.55 * height];
   const kept = outcome?.kept ?? null;
   const bankY = 0.77 * height;
+  const [primaryX, verdictX] = audit ? [0.14 * width, 0.5 * width] : [0.3 * width, 0.76 * width];
+  const readerX = 0.86 * width;
+  const proven = changes.find(({ certificate }) => certificate)?.certificate?.request;
+  const verdictWidth = (audit ? 0.27 : 0.33) * width;
+  const verdictY = bankY + 0.28 * size;
   const incoming = messages.filter(
     (one) => !outcome && one.fate === "flying" && one.to === id && kindOf(one) === "view-change",
   );
@@ -92,10 +100,10 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
                 </At>
               )}
             </At>
-            {change && (
+            {change && !audit && (
               <Arrow
                 from={[x, row + 60 * scale]}
-                to={[0.3 * width + 0.42 * size * (i - 1), bankY - (i === 1 ? 0.64 : 0.3) * size]}
+                to={[primaryX + 0.42 * size * (i - 1), bankY - (i === 1 ? 0.64 : 0.3) * size]}
                 hue={change.certificate ? hueOf(change.certificate.request) : "gray"}
                 width={change.certificate ? 4 : 2}
               />
@@ -103,8 +111,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
           </g>
         );
       })}
-      <At x={0.3 * width} y={bankY}>
-        <Building width={size} height={0.55 * size} roof={0.36 * size} hasHorns={false} />
+      <At x={primaryX} y={bankY}>
+        <Building width={size} height={0.55 * size} roof={0.36 * size} hasHorns={!!audit?.isLiar} />
         {isForChild ? (
           <Head id={id} y={0.28 * size} size={0.45 * size} />
         ) : (
@@ -112,23 +120,46 @@ function Picture({ facts, width, height, messages }: PictureProps<Desk>) {
         )}
         {outcome && <Crown y={-0.44 * size} size={0.36 * size} />}
       </At>
+      {audit && (
+        <At x={readerX} y={bankY}>
+          <Building width={size} height={0.55 * size} roof={0.36 * size} hasHorns={false} />
+          <Text y={0.28 * size} text={audit.by} size={1.4 * font} />
+        </At>
+      )}
       {outcome && (
         <Arrow
-          from={[0.32 * width + size / 2, bankY + 0.28 * size]}
-          to={[0.57 * width, bankY + 0.28 * size]}
+          from={[primaryX + 0.02 * width + size / 2, verdictY]}
+          to={[audit ? readerX - size / 2 - 4 : 0.57 * width, verdictY]}
           hue="ink"
           width={4}
         />
       )}
       <Chip
-        x={0.76 * width}
-        y={bankY + 0.28 * size}
-        width={0.33 * width}
+        x={verdictX}
+        y={verdictY}
+        width={verdictWidth}
         text={verdictOf(facts)}
         hue={kept === null ? "warning" : hueOf(kept)}
         look={outcome ? "solid" : "open"}
         size={font}
       />
+      {audit?.isRefused && proven && (
+        <Bubble
+          x={readerX}
+          y={bankY - 0.38 * size}
+          text={`No, ${proven}!`}
+          hue={hueOf(proven)}
+          size={0.85 * font}
+        />
+      )}
+      {audit?.isRefused && (
+        <Mark
+          kind="cross"
+          x={verdictX + verdictWidth / 2}
+          y={verdictY - 1.4 * font}
+          size={1.5 * font}
+        />
+      )}
     </g>
   );
 }
@@ -139,6 +170,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `${facts.id} has ${facts.changes.length} view-change messages, and ${facts.changes.filter(({ certificate }) => certificate).length} hold a certificate. ${verdictOf(facts).replace("\n", " ")}.`,
+    `${facts.id} has ${facts.changes.length} view-change messages, and ${facts.changes.filter(({ certificate }) => certificate).length} hold a certificate. ${verdictOf(facts).replace("\n", " ")}.${facts.audit?.isRefused ? ` ${facts.audit.by} rejects it.` : ""}`,
   Picture,
 } satisfies Drawing<Desk>;

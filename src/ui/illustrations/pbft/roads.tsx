@@ -1,5 +1,5 @@
 /** The banks with their logs, above the roads on which their trucks drive to two cities. */
-import type { Roads } from "../../../protocols/pbft/banks.ts";
+import type { Bank, Roads } from "../../../protocols/pbft/banks.ts";
 import {
   At,
   Bubble,
@@ -21,11 +21,32 @@ import { Building, Truck } from "./parts/Building.tsx";
 import { City } from "./parts/City.tsx";
 import { FaintLetter } from "./parts/FaintLetter.tsx";
 import { kindOf } from "./parts/letters.ts";
+import { Seal } from "./parts/Seal.tsx";
 import { Secret } from "./parts/Secret.tsx";
 
 /** Returns the banks. One whose log is hidden has no gold to show. */
 const shownBanks = ({ banks, hidesLiars }: Roads): Roads["banks"] =>
   banks.map((bank) => (hidesLiars && bank.isLiar ? { ...bank, gold: null, request: null } : bank));
+
+/** Draws the votes that a bank has counted in its latest phase, under that phase's name. */
+function Votes({ bank, seal }: { readonly bank: Bank; readonly seal: number }) {
+  const { request, proposal, prepares, commits, hasCertificate } = bank;
+  if (request === null || proposal === null) return null;
+  const isCommitting = hasCertificate && commits.needs > 0;
+  const voters = isCommitting ? commits.voters : [proposal.by, ...prepares.voters];
+  const needs = isCommitting ? commits.needs : prepares.needs + 1;
+  const name = isCommitting ? "commits" : hasCertificate ? "certificate" : "votes";
+  return (
+    <g>
+      <Text y={-0.5 * seal - 10} text={name} hue="gray" size={13} />
+      {Array.from({ length: needs }, (_, i) => (
+        <At key={i} x={(seal + 3) * (i - (needs - 1) / 2)}>
+          <Seal voter={voters.toSorted()[i]} hue={hueOf(request)} size={seal} />
+        </At>
+      ))}
+    </g>
+  );
+}
 
 function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
   const { cities, hidesLiars } = facts;
@@ -33,7 +54,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
   const visible = banks.filter(({ isLiar }) => !(hidesLiars && isLiar));
   const { nodeOf, isForChild, you } = useEnvironment();
   const isWide = width > 500;
-  const [size, tall, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
+  const [size, shelf, roof, font, scale] = isWide ? [146, 70, 40, 17, 3] : [86, 54, 28, 13, 1.9];
+  const showsVotes = !!facts.showsVotes && !isForChild;
+  const tall = shelf + (showsVotes ? (isWide ? 32 : 22) : 0);
   const [top, ground] = [roof + 26, height - 2.5 * font];
   const door = top + tall + 6;
   const gate = ground - 36 * scale;
@@ -121,16 +144,25 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
               {isPrimary && <Crown y={-roof - 4} size={0.7 * roof} />}
               {isShut && <Secret y={tall / 2} size={0.55 * tall} />}
               {!isShut &&
-                nodeOf(id)?.view.rows?.map(({ text = "", value, pending }, k, rows) => (
-                  <Chip
-                    key={k}
-                    y={tall * (0.5 + 0.46 * (k - (rows.length - 1) / 2))}
-                    text={isWide || text.length < 9 ? text : (value ?? text)}
-                    hue={hueOf(value)}
-                    look={pending ? "open" : "solid"}
-                    size={font}
-                  />
-                ))}
+                nodeOf(id)
+                  ?.view.rows?.slice(0, showsVotes ? 1 : undefined)
+                  .map(({ text = "", value, pending }, k, rows) => (
+                    <Chip
+                      key={k}
+                      y={
+                        showsVotes ? 1.3 * font : tall * (0.5 + 0.46 * (k - (rows.length - 1) / 2))
+                      }
+                      text={isWide || text.length < 9 ? text : (value ?? text)}
+                      hue={hueOf(value)}
+                      look={pending ? "open" : "solid"}
+                      size={font}
+                    />
+                  ))}
+              {showsVotes && !isShut && (
+                <At y={tall - font - 2}>
+                  <Votes bank={banks[i]!} seal={isWide ? 26 : 19} />
+                </At>
+              )}
             </At>
             {!isShut && (
               <At

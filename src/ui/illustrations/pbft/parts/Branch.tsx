@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   Clickable,
-  color,
   Crown,
   Emblem,
   Explained,
@@ -12,8 +11,6 @@ import {
   hueOf,
   Mark,
   SCENERY,
-  shade,
-  SURFACE,
   Text,
   useEnvironment,
   type Hue,
@@ -21,12 +18,13 @@ import {
 import { Building, Ticket, Truck, Vault } from "./Building.tsx";
 import { isCheckpoint } from "./checkpoints.ts";
 import { City } from "./City.tsx";
+import { Seal } from "./Seal.tsx";
 import { Secret } from "./Secret.tsx";
 import { ViewTimer } from "./ViewTimer.tsx";
 
 /** `seals` is the height of the first row of seals, and `line` the distance between rows. */
 const WIDE = { width: 196, height: 106, roof: 40, seals: 54, line: 31, seal: 24, road: 42 };
-const NARROW = { width: 126, height: 87, roof: 30, seals: 57, line: 19, seal: 15, road: 27 };
+const NARROW = { width: 126, height: 87, roof: 30, seals: 56, line: 20, seal: 16, road: 27 };
 type Layout = typeof WIDE;
 
 /** Draws a place for each vote that a phase needs. A vote that has arrived is a seal with its sender on it. */
@@ -37,7 +35,7 @@ function Seals({
   layout,
   primary,
   isTicket = false,
-  summary,
+  summary = false,
 }: {
   readonly name: string;
   readonly tally: Tally;
@@ -47,9 +45,8 @@ function Seals({
   readonly primary?: string | undefined;
   readonly isTicket?: boolean;
   /** Replaces the name and the seals once the row is full. */
-  readonly summary: string | false;
+  readonly summary?: string | false;
 }) {
-  const { isForChild } = useEnvironment();
   const { width, seal } = layout;
   const votes = Array.from({ length: tally.needs }, (_, i) => tally.voters[i]);
   const brief = tally.needs > 0 && tally.voters.length === tally.needs && summary;
@@ -73,20 +70,7 @@ function Seals({
       />
       {(brief ? [] : primary ? [primary, ...votes] : votes).map((voter, i) => (
         <At key={i} x={0.42 * width - (2.5 - i) * (seal + 2)}>
-          <Explained
-            as={!!voter && "Seal: one bank’s vote for this request"}
-            forChild={!!voter && "Stamp: this animal agrees"}
-          >
-            <circle
-              r={seal / 2}
-              strokeWidth={1.5}
-              strokeDasharray={voter ? undefined : "3 3"}
-              style={{ fill: voter ? shade(hue) : SURFACE, stroke: color(voter ? hue : "gray") }}
-            />
-            {voter &&
-              layout === WIDE &&
-              (isForChild ? <Head id={voter} size={20} /> : <Text text={voter} fill={SURFACE} />)}
-          </Explained>
+          <Seal {...{ voter, hue }} size={seal} />
           {primary && i === 0 && <Crown y={-0.56 * seal} size={0.62 * seal} />}
         </At>
       ))}
@@ -99,7 +83,7 @@ interface BranchProps {
   readonly isWide: boolean;
   /** Whether the bank's log and gold are hidden. */
   readonly isShut: boolean;
-  /** Whether full rows of seals give way to words, which leaves room for the certificate's view. */
+  /** Whether a certificate shows its view instead of its seals. */
   readonly isBrief: boolean;
   readonly isSplit: boolean;
   readonly time: number;
@@ -116,7 +100,20 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
   const isDown = node?.status === "crashed";
   const hasViews = detail === "views";
   const hasVotes = detail !== "logs" && bank.prepares.needs > 0 && (isLab || request !== null);
-  const ticket = isWide ? "certificate" : "proof";
+  // On a phone, a certificate has room for its name or its seals, but not both.
+  const ticket = isBrief
+    ? `${isWide ? "certificate:" : "from"} view ${proposal?.view}`
+    : !isWide && !isForChild && "certificate";
+  // A node's rows leave out reads, so the one that a scene follows is added here.
+  const read = {
+    text: `#${bank.seq} read`,
+    value: "read",
+    pending: bank.commits.voters.length < bank.commits.needs,
+  };
+  const entries = [
+    ...(node?.view.rows ?? []),
+    ...(request === "read" && !isLab && !isForChild ? [read] : []),
+  ];
   const hasCheckpoint = !isForChild && node?.view.rows?.some(({ text = "" }) => isCheckpoint(text));
   const hue = request === null ? "gray" : hueOf(request);
   // Three digits would run into the seals.
@@ -175,7 +172,7 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
               </Explained>
             )}
           {hasViews && <ViewTimer id={id} time={time} x={width / 2 - 12} size={0.66 * roof} />}
-          {node?.view.rows?.map(({ text = "", value, pending }, i, rows) => (
+          {entries.map(({ text = "", value, pending }, i, rows) => (
             <Explained
               key={i}
               as={
@@ -201,23 +198,17 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
             <g>
               <At y={seals}>
                 <Seals
-                  name={hasCertificate ? ticket : `votes${number}`}
+                  name={hasCertificate ? "certificate" : `votes${number}`}
                   tally={bank.prepares}
                   primary={proposal?.by}
                   isTicket={hasCertificate}
-                  summary={isBrief && hasCertificate && `${ticket}: view ${proposal?.view}`}
+                  summary={hasCertificate && ticket}
                   {...{ hue, layout }}
                 />
               </At>
               {(isLab || hasCertificate || bank.commits.needs === 0) && (
                 <At y={seals + line}>
-                  <Seals
-                    name={`commit${number}`}
-                    summary={isBrief && `${bank.commits.needs} commits`}
-                    tally={bank.commits}
-                    hue={hue}
-                    layout={layout}
-                  />
+                  <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
                 </At>
               )}
             </g>

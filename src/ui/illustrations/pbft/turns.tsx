@@ -1,0 +1,98 @@
+/** One row for each view, with its primary and a bar that fills while a backup waits for the request. */
+import type { Turns } from "../../../protocols/pbft/costs.ts";
+import {
+  At,
+  Chip,
+  color,
+  Crown,
+  Panel,
+  SCENERY,
+  Scenery,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import { Building, Truck } from "./parts/Building.tsx";
+
+const SECOND = 1_000_000;
+const ROWS = 3;
+/** The time that a row covers. */
+const SPAN = 2 * SECOND;
+
+function verdictOf({ began, ended = began, isLate }: Turns["turns"][number]): string {
+  if (isLate === undefined) return "Waiting…";
+  return isLate ? "Too slow!" : `Done in ${(ended - began) / SECOND} s`;
+}
+
+function Picture({ facts: { turns }, width, height, time }: PictureProps<Turns>) {
+  const [size, font, bar] = width > 500 ? [96, 19, 36] : [52, 13, 26];
+  const row = (height - 8) / ROWS;
+  const left = 1.5 * size + 4;
+  const lengthOf = (span: number) => ((width - left - 24) * Math.min(span, SPAN)) / SPAN;
+  return (
+    <g>
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
+      {turns.map((turn, i) => {
+        const { view, primary, timeout, began, ended = time, isLate } = turn;
+        const hue = isLate === undefined ? "gray" : isLate ? "bad" : "good";
+        const box = { x: left, y: 0.54 * row - bar / 2, height: bar, rx: 4 };
+        const [filled, limit] = [lengthOf(Math.max(0, ended - began)), lengthOf(timeout)];
+        return (
+          <g key={view} transform={`translate(0 ${8 + i * row})`}>
+            <Panel x={8} y={0} width={width - 16} height={row - 8} />
+            <At x={0.75 * size + 6} y={0.48 * row}>
+              <Building width={size} height={0.5 * size} roof={0.34 * size} hasHorns={false} />
+              <Text y={0.25 * size} text={primary} size={1.3 * font} />
+              {!isLate && <Crown y={-0.42 * size} size={0.32 * size} />}
+            </At>
+            <Text x={left} y={0.19 * row} anchor="start" text={`View ${view}`} size={font} />
+            <Chip
+              x={left + limit + 6}
+              y={0.19 * row}
+              anchor="end"
+              text={`${timeout / SECOND} s timeout`}
+              hue="bad"
+              size={font}
+            />
+            <rect {...box} width={limit} style={{ fill: tint("gray") }} />
+            <rect {...box} width={filled} style={{ fill: color(hue) }} />
+            <path
+              d={`M${left + limit} ${box.y - 6} v${bar + 12}`}
+              strokeWidth={3}
+              style={{ stroke: color("bad") }}
+            />
+            {isLate === false && (
+              <At x={left + filled + bar + 8} y={box.y + bar - 1} scale={bar / 34}>
+                <Truck hue="good" />
+              </At>
+            )}
+            <Text
+              x={left}
+              y={0.8 * row}
+              anchor="start"
+              text={verdictOf(turn)}
+              hue={hue}
+              size={font}
+            />
+          </g>
+        );
+      })}
+    </g>
+  );
+}
+
+export default {
+  sizes: [
+    [720, 450],
+    [370, 330],
+  ],
+  describe: ({ facts: { id, turns } }) =>
+    [
+      `${id} waits for the request.`,
+      ...turns.map(
+        (turn) => `View ${turn.view} has a ${turn.timeout / SECOND} s timeout: ${verdictOf(turn)}`,
+      ),
+    ].join(" "),
+  Picture,
+} satisfies Drawing<Turns>;
