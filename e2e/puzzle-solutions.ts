@@ -416,8 +416,8 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "vector-clocks/alibi": ["3.5", ["Entry 1", "3"], ["Entry 3", "0"], ["Entry 2", "3"]],
   "vector-clocks/maximum": ["2.6", ["Entry 1", "4"], ["Entry 2", "4"], ["Entry 3", "2"], "Check"],
-  "zab/adopt": ["4.8", "Adopt C’s", "Next crash", "Adopt B’s", "Next crash", "Adopt A’s"],
-  "zab/entries": ["6.2", "Lose Alice’s result", "Replay Alice’s request"],
+  "zab/adopt": ["4.8", "Adopt B’s", "Next crash", "Adopt C’s", "Next crash", "Adopt A’s"],
+  "zab/entries": ["6.3", "Lose Alice’s result", "Replay Alice’s request"],
   "zab/watches": [
     "8.2",
     ["Carol’s watch", "lock-2"],

@@ -73,7 +73,7 @@ export interface BoxOffice {
   readonly phases?: readonly Phase[];
   /** Whether the picture compares the old majority with the new one. */
   readonly hasMajorities?: boolean;
-  /** Whether every booth says which epoch its history came from. */
+  /** Whether every booth says which epoch it last synchronized in. */
   readonly hasSources?: boolean;
   /** Whether the picture leaves out epochs and zxids. */
   readonly isPlain?: boolean;
@@ -266,11 +266,11 @@ export const version: typeof boxOffice = {
 export interface Lock {
   readonly tickets: readonly Ticket[];
   /** Only the tickets are simulated. The expired session is an example. */
-  readonly step: "lock" | "expired";
+  readonly step: "lock" | "expired" | "fenced";
 }
 
 /** Treats the first two tickets as the znodes of a lock. */
-export const locks = (["lock", "expired"] as const).map((step): typeof boxOffice => ({
+export const locks = (["lock", "expired", "fenced"] as const).map((step): typeof boxOffice => ({
   ...boxOffice,
   id: step,
   figure: ({ tickets }): Illustration<Lock> => ({
@@ -286,6 +286,11 @@ export const adoption = fixedPicture("adopt", {
   title: "Which history is safe to adopt?",
 });
 
+export const slots = fixedPicture("slots", {
+  name: "zab/slots",
+  title: "Multi-Paxos: one vote per slot",
+});
+
 export const watches = fixedPicture("watches", {
   name: "zab/watches",
   title: "Who should watch which znode?",
@@ -296,7 +301,7 @@ const PHASES = ["discovery", "synchronization", "broadcast"];
 const RULES = [LATEST, SYNC, null];
 
 /** Adds how far the newest leader, or the server that is taking over, has gotten. */
-function takeoverOf(records: Records, world: World, hasSources: boolean): Illustration<BoxOffice> {
+function takeoverOf(records: Records, world: World): Illustration<BoxOffice> {
   const picture = boxOfficeOf(records, world, 1, "A new leader’s three phases");
   const leader = newestIn(picture.facts.booths, ["election", ...PHASES]);
   // Asking for the epochs is part of discovery.
@@ -305,20 +310,28 @@ function takeoverOf(records: Records, world: World, hasSources: boolean): Illust
     if (rule !== null && !ruleOn(world.settings, rule)) return "skipped";
     return i < at ? "done" : i === at ? "now" : "next";
   });
+  // A server that was never sent a history hasn't synced, whatever epoch it records.
+  const hasSources = picture.facts.sharesHistory;
   return { ...picture, facts: { ...picture.facts, phases, hasSources } };
 }
 
-export const takeovers = ["takeover", "histories"].map((id): typeof boxOffice => ({
+export const takeover: typeof boxOffice = { ...boxOffice, id: "takeover", figure: takeoverOf };
+
+/** Keeps showing when each server last synchronized, after a takeover is over. */
+export const histories: typeof boxOffice = {
   ...boxOffice,
-  id,
-  figure: (records, world) => takeoverOf(records, world, id === "histories"),
-}));
+  id: "histories",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = boxOfficeOf(records, world, 1, "The box office");
+    return { ...picture, facts: { ...picture.facts, hasSources: true } };
+  },
+};
 
 export const majorities: typeof boxOffice = {
   ...boxOffice,
   id: "majorities",
   figure(records, world): Illustration<BoxOffice> {
     const picture = boxOfficeOf(records, world, 1, "Two majorities always overlap");
-    return { ...picture, facts: { ...picture.facts, hasMajorities: true } };
+    return { ...picture, facts: { ...picture.facts, hasMajorities: true, hasSources: true } };
   },
 };

@@ -16,25 +16,34 @@ import { SEATS, seatsAfter, TAKEOVERS } from "./parts/adoption.ts";
 import { Booth } from "./parts/Booth.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 
-const WIDE = { row: [320, 124], top: 146, booth: [220, 170], size: 18, button: 150 } as const;
-const NARROW = { row: [170, 84], top: 96, booth: [160, 132], size: 14, button: 130 } as const;
+const WIDE = { row: [400, 124], top: 146, booth: [190, 174], size: 18, button: 150 } as const;
+const NARROW = { row: [230, 84], top: 96, booth: [108, 132], size: 14, button: 104 } as const;
 
-/** What each round says before the choice, after the right one, and after the wrong one. */
+/** What each round says before the choice, and after adopting each of its histories. */
 const LINES = [
   {
-    task: "Crash 1 of 3: Alice and Bob have tickets.",
-    right: "Right. The epochs are tied,\nso the longer history wins.",
-    wrong: "No. That history is missing Bob’s sale,\nso his seat gets sold again.",
+    task: "Crash 1 of 3: Three tickets are out.",
+    replies: [
+      "No. A missed two sales,\nso those seats get sold again.",
+      "Right. All three synced in epoch 1,\nso the longest history wins.",
+      "No. C missed the last sale,\nso seat 3 gets sold again.",
+    ],
   },
   {
-    task: "Crash 2 of 3: Only Bob has a ticket.",
-    right: "Right. Newer beats longer.\nAlice’s two sales were never committed.",
-    wrong: "No. That history is longer, but it’s\nolder than Bob’s committed sale.",
+    task: "Crash 2 of 3: Like a real leader,\nyou can’t see who has a ticket.",
+    replies: [
+      "No. A’s history is the longest, but it’s\nolder than Bob’s committed sale, 2:1.",
+      "No. B synced in epoch 2,\nbut then it missed Bob’s sale.",
+      "Right. Epoch 2 beats epoch 1,\nand C has more of it than B does.",
+    ],
   },
   {
-    task: "Crash 3 of 3: Like a real leader,\nyou can’t see who has a ticket.",
-    right: "Right. Epoch 3 started with every committed\nsale, so 2:1 wasn’t one of them.",
-    wrong: "No. Epoch 3 came later, and it\ngave seat 2 to Alice.",
+    task: "Crash 3 of 3: Epoch 4’s leader\ncrashed in the middle of its takeover.",
+    replies: [
+      "Right. Joining an epoch is only a promise.\nA synced last, in epoch 3.",
+      "No. B joined epoch 4, but it last synced\nin epoch 2, before Alice’s 3:1.",
+      "No. C joined epoch 4, but it\nhasn’t synced since epoch 1.",
+    ],
   },
 ];
 
@@ -44,6 +53,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const [adopted, setAdopted] = useState<string | null>(null);
   const { row, top, booth, size, button } = width > 500 ? WIDE : NARROW;
   const takeover = TAKEOVERS[round]!;
+  const { task, replies } = LINES[round]!;
   const seats = seatsAfter(takeover, adopted);
   const isRight = adopted !== null && seats.every(({ owners }) => owners.length < 2);
   const isLast = round === TAKEOVERS.length - 1;
@@ -72,13 +82,13 @@ function Picture({ width, height }: PictureProps<null>) {
           first={1}
           width={row[0]}
           height={row[1]}
-          isSecret={isLast && adopted === null}
+          isSecret={round > 0 && adopted === null}
         />
       </At>
-      {takeover.histories.map(({ id, epoch, sales }, i) => (
+      {takeover.histories.map(({ id, promised, synchronized, sales }, i) => (
         <At
           key={i}
-          x={width / 2 + (i - 0.5) * 1.15 * booth[0]}
+          x={width / 2 + (i - 1) * 0.325 * width}
           opacity={adopted === null || adopted === id ? 1 : 0.45}
         >
           <At y={top}>
@@ -86,8 +96,8 @@ function Picture({ width, height }: PictureProps<null>) {
               booth={{
                 id,
                 state: id === adopted ? "discovery" : "joining",
-                promised: epoch,
-                synchronized: epoch,
+                promised,
+                synchronized,
                 sales: sales.map((sale, j) => ({ ...sale, seat: j + 1, state: "stored" })),
                 gaps: [],
                 last: sales.length,
@@ -101,7 +111,6 @@ function Picture({ width, height }: PictureProps<null>) {
               height={booth[1]}
               isShuttered={false}
               isCompared
-              hidesEpoch
             />
           </At>
           {adopted === null && (
@@ -129,7 +138,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Text
           x={width / 2}
           y={(buttonY + 19 + height) / 2}
-          text={LINES[round]![adopted === null ? "task" : isRight ? "right" : "wrong"]}
+          text={replies[takeover.histories.findIndex(({ id }) => id === adopted)] ?? task}
           hue={adopted === null ? undefined : isRight ? "good" : "bad"}
           size={size}
         />
@@ -145,6 +154,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "A puzzle: pick the history that a new leader should adopt. In the first crash, B has 1:1, and C has 1:1 and 1:2, all from epoch 1. In the second, A has 1:1 and 1:2 from epoch 1, and B has 2:1 from epoch 2. In the third, A has 1:1 and 3:1 from epoch 3, and C has 1:1 and 2:1 from epoch 2.",
+    "A puzzle: pick the history that a new leader should adopt. In the first crash, all three servers synced in epoch 1. A has one sale, B has three, and C has two. In the second, A synced in epoch 1 and has three sales. B and C synced in epoch 2, and have one and two. In the third, A synced in epoch 3 and has two sales. B and C joined epoch 4, but B synced in epoch 2 and has three sales, and C synced in epoch 1 and has two.",
   Picture,
 } satisfies Drawing<null>;

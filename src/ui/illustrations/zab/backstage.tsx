@@ -65,7 +65,7 @@ function Znodes({
 }
 
 function Picture({ facts: { tickets, step }, width, height, messages }: PictureProps<Lock>) {
-  const lowest = step === "expired" ? 2 : 1;
+  const lowest = step === "lock" ? 1 : 2;
   const [floor, size] = [0.83 * height, 0.27 * height];
   const underZnodes = width > 500 ? 108 : 83;
   const overBob: Point = [0.76 * width, floor - size];
@@ -97,12 +97,12 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
           style={{ fill: SCENERY.wood }}
         />
       </g>
-      {step === "expired" ? (
+      {step === "fenced" ? (
         <Bubble
           x={places[0]! + 0.55 * door}
           y={lintel + 6}
           shift={-0.3 * door}
-          text={"Once we see lock-2,\nlock-1 is too old!"}
+          text={"We’ve seen lock-2.\nlock-1 is too old!"}
           hue="purple"
           size={width > 500 ? 19 : 13}
         />
@@ -124,8 +124,10 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
         const note = messages.find(
           ({ from, to, fate }) => fate === "flying" && (from === id || to === id),
         );
+        const place = number && places[step === "fenced" ? 2 - number : number - 1];
+        const loss = step === "fenced" ? "turned away" : "timed out, still inside";
         return (
-          <At key={id} x={number ? places[number - 1]! : (0.7 + 0.19 * i) * width} y={floor}>
+          <At key={id} x={place ?? (0.7 + 0.19 * i) * width} y={floor}>
             <Person
               id={id}
               y={-0.42 * size}
@@ -153,7 +155,17 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
                 )}
               </At>
             )}
-            {isGone && (
+            {step === "fenced" && number && (
+              <At y={-0.06 * size - 6}>
+                <Chip
+                  text={`lock-${number}`}
+                  hue={holdsLock ? "good" : "bad"}
+                  look="solid"
+                  size={width > 500 ? 17 : 13}
+                />
+              </At>
+            )}
+            {isGone && step === "expired" && (
               <At x={-0.72 * door} y={-0.3 * size} rotate={-12}>
                 <rect
                   x={-0.12 * size}
@@ -172,9 +184,7 @@ function Picture({ facts: { tickets, step }, width, height, messages }: PictureP
               <Text
                 y={38}
                 hue={holdsLock ? "good" : undefined}
-                text={
-                  holdsLock ? "holds the lock" : isGone ? "timed out, still inside" : "next in line"
-                }
+                text={holdsLock ? "holds the lock" : isGone ? loss : "next in line"}
               />
             )}
           </At>
@@ -213,7 +223,7 @@ export default {
   ],
   describe: ({ facts }) =>
     facts.step !== "lock"
-      ? "An example: lock-1 is deleted, so c2 holds the lock."
+      ? `An example: lock-1 is deleted, so c2 holds the lock.${facts.step === "fenced" ? " The band turns c1 away." : ""}`
       : facts.tickets.map(({ holder, seat }) => `${holder} has lock-${seat}.`).join(" ") ||
         "No one has a ticket yet.",
   Picture,

@@ -117,6 +117,8 @@ function Capsule({ message, sales, wire, isBrief }: CapsuleProps) {
 function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
   const sale = saleIn(message, sales);
   const text = sale ? `${sale.zxid} ${sale.buyer}`.trim() : message.label;
+  // A commit also covers every earlier sale.
+  const full = text.replace(/^commit (?!\d+:1$)(?=\d)/, "commit up to ");
   const isRightward = message.to === wire.b;
   const [x, y] = isRightward ? wire.to : wire.from;
   const inset = isBrief ? 9 : 12;
@@ -125,7 +127,7 @@ function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
       <Chip
         x={isRightward ? -inset : inset}
         anchor={isRightward ? "end" : "start"}
-        text={isBrief ? text : `${text} arrived`}
+        text={isBrief ? text : `${full} arrived`}
         hue="blue"
         size={13}
       />
@@ -313,7 +315,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const acks = own.filter(
           ({ fate, label }) => fate === "flying" && label.startsWith("stored"),
         );
-        const labelsAcks = isWide && !isLab && !isForChild && acks.length > 1;
+        const labelsAcks = !isLab && !isForChild && acks.length > 1;
         const capsules = proposals.length === 0 && labelsAcks ? acks : proposals;
         const isBusy = capsules.length > 0;
         const hasLabel = hasRoom && !isBusy && !isForChild && !isTarget && !isCutEitherWay(a, b);

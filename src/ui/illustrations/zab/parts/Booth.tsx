@@ -168,7 +168,7 @@ export function Booth(props: BoothProps) {
     width: width - gutter - (width > 150 && !namesSeats ? 14 : 6),
     height: pitch - 3,
   };
-  const source = `history${width > 150 ? " from" : ":"} epoch ${booth.synchronized}`;
+  const source = `synced${width > 150 ? " in" : ":"} epoch ${booth.synchronized}`;
   const showsSource = isCompared && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
   const isBehind = state === "joining" && sales.some((sale) => sale.state === "refused");
@@ -329,7 +329,7 @@ export function Booth(props: BoothProps) {
           x={-left - 4}
           y={12}
           anchor="end"
-          text={`${showsSource ? "promised" : "epoch"} ${booth.promised}`}
+          text={`epoch ${booth.promised}`}
           fill={SURFACE}
           size={width > 150 ? 15 : 13}
         />

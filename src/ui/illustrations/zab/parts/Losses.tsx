@@ -34,7 +34,7 @@ export function Losses({ loss, width, height }: LossesProps) {
       {(!isForChild || width > 40) && (
         <Text
           y={20}
-          text={isForChild ? "noise" : `${Math.round(100 * loss)}%\nlost`}
+          text={isForChild ? "noise" : `${Number((100 * loss).toPrecision(2))}%\nlost`}
           hue="bad"
           size={width > 40 ? 15 : 13}
         />

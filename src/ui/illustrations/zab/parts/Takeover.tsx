@@ -11,7 +11,7 @@ const STYLES = {
 } as const;
 const PITCH = 150;
 
-/** Draws a new leader's phases, centered on the origin. A phone has room for only the current one. */
+/** Draws a new leader's phases, centered on the origin. A phone has room to name only the current one. */
 export function Phases({
   phases,
   isWide,
@@ -19,9 +19,24 @@ export function Phases({
   readonly phases: readonly Phase[];
   readonly isWide: boolean;
 }) {
+  const now = phases.indexOf("now");
   return phases.map((phase, i) => {
     const text = `${i + 1}. ${TITLES[i]}`;
-    if (!isWide) return phase === "now" && <Chip key={i} text={text} size={13} {...STYLES.now} />;
+    if (!isWide) {
+      const isNow = phase === "now";
+      // The current phase's name pushes the other two numbers aside.
+      const push = now < 0 ? 0 : 52 * Math.sign(i - now);
+      return (
+        <Chip
+          key={i}
+          x={30 * (i - 1) + push}
+          text={isNow ? text : `${i + 1}`}
+          width={isNow ? 130 : 26}
+          size={13}
+          {...STYLES[phase]}
+        />
+      );
+    }
     const x = (i - 1) * PITCH;
     return (
       <g key={i}>
@@ -58,7 +73,7 @@ export function Majorities({ booths, xOf, top, ground, width }: MajoritiesProps)
   const joined = placesOf(({ promised }) => promised === epoch);
   const rows = [
     { text: "stored the sale", otherwise: "missed it", hue: "orange", places: stored },
-    { text: `in epoch ${epoch}`, otherwise: "no reply", hue: "purple", places: joined },
+    { text: `joined epoch ${epoch}`, otherwise: "no reply", hue: "purple", places: joined },
   ] as const;
   return (
     <>
