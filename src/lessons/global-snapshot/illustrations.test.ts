@@ -35,7 +35,7 @@ test.each([
   [1.2, "town"],
   [1.9, "close-up"],
 ])("at %s s, the final challenge’s view is the %s", (time, view) => {
-  expect(figureOf(play(scenario, "1-coins-vanish.txt", time), "town-then-cut")).toMatchObject({
+  expect(figureOf(play(scenario, "1-coins-vanish.txt", time), "audit-by-b")).toMatchObject({
     facts: { view },
   });
 });
@@ -50,7 +50,7 @@ test("the first snapshot’s diagram includes a payment from well before it", ()
 
 test("each channel has its own delay", () => {
   const script = "set banks 2; set workload off; latency all 100ms; latency p>q 300ms";
-  expect(figureOf(play(scenario, script, 1), "town-then-cut")).toMatchObject({
+  expect(figureOf(play(scenario, script, 1), "audit-by-b")).toMatchObject({
     facts: { banks: [{ inlets: [{ delay: 100_000 }] }, { inlets: [{ delay: 300_000 }] }] },
   });
 });
@@ -68,16 +68,32 @@ test("the restore puzzle starts from the last complete snapshot, not the unfinis
   });
 });
 
-test("the scoreboard counts the markers that arrived and the coins that were caught", () => {
-  const tallyAt = (id: string, seconds: number) =>
-    figureOf(play(scenario, "5-three-banks.txt", seconds), id);
-  expect(tallyAt("marker-count", 1.7)).toMatchObject({ facts: { tally: { count: 3, goal: 6 } } });
-  expect(tallyAt("marker-count", 2)).toMatchObject({ facts: { tally: { count: 6, goal: 6 } } });
-  expect(tallyAt("coin-count", 2)).toMatchObject({ facts: { tally: { count: 10, goal: 20 } } });
+test("the scoreboard counts the markers that arrived", () => {
+  const tallyAt = (seconds: number) =>
+    figureOf(play(scenario, "5-three-banks.txt", seconds), "marker-count");
+  expect(tallyAt(1.7)).toMatchObject({ facts: { tally: { count: 3, goal: 6 } } });
+  expect(tallyAt(2)).toMatchObject({ facts: { tally: { count: 6, goal: 6 } } });
 });
 
 test("hiding one payment misses the goal only in the round that asks for two", () => {
   const run = play(scenario, "1-coins-vanish.txt", 1.9);
-  expect(figureOf(run, "hide-two")).toHaveProperty("facts.missedGoal", 20);
-  expect(figureOf(run, "town-then-cut")).not.toHaveProperty("facts.missedGoal");
+  expect(figureOf(run, "audit-by-a")).toHaveProperty("facts.missedGoal", 20);
+  expect(figureOf(run, "audit-by-b")).not.toHaveProperty("facts.missedGoal");
+});
+
+test.each([
+  ["audit-by-a", "p", { p: 1, q: 1.6, r: 1.4 }],
+  ["audit-by-b", "q", { p: 1.6, q: 1, r: 1.8 }],
+  ["audit-by-c", "r", { p: 1.4, q: 1.8, r: 1 }],
+])("%s predicts the cut that the run makes", (id, initiator, seconds) => {
+  const script = `set workload off; latency p-q 600ms; latency p-r 400ms; latency q-r 800ms; at 1s fire ${initiator} nextSnapshot`;
+  const photos = Object.entries(seconds).map(([node, at]) => ({ node, at: Math.round(at * 1e6) }));
+  expect(figureOf(play(scenario, script, 0.4), id)).toHaveProperty(
+    "facts.photoTimes",
+    photos.map(({ at }) => at),
+  );
+  expect(figureOf(play(scenario, script, 2.8), id)).toHaveProperty(
+    "facts.diagram.events",
+    expect.arrayContaining(photos.map((photo) => expect.objectContaining({ ...photo, cut: true }))),
+  );
 });

@@ -19,17 +19,15 @@ import { latestSnapshot, progress, tally } from "../../protocols/global-snapshot
 import { restore } from "../../protocols/global-snapshot/restore.ts";
 import { history } from "../../protocols/global-snapshot/history.ts";
 import {
+  audits,
   closeUp,
-  coinCount,
   heist,
-  hideTwo,
   instant,
   labTown,
   markerCount,
   movableCut,
   steps,
   town,
-  townThenCut,
 } from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
@@ -86,10 +84,8 @@ export const scenario = lesson({
     instant,
     steps,
     markerCount,
-    coinCount,
     labTown,
-    townThenCut,
-    hideTwo,
+    ...audits,
     history,
     restore,
     ...examples,

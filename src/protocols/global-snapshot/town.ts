@@ -3,6 +3,7 @@ import {
   maxLatency,
   nodeSelectors,
   ruleOn,
+  SECOND,
   type Illustration,
   type NodeId,
   type Spacetime,
@@ -51,19 +52,17 @@ export interface Town {
    * instant at which to read the balances.
    */
   readonly view: "town" | "close-up" | "movable" | "heist" | "instant";
-  /** Whether the town has a sign that lists the algorithm's steps. */
+  /** Whether the town has a sign that lists the algorithm's rules. */
   readonly hasSteps: boolean;
-  /** A count toward a goal: the markers that have arrived, or the coins that were caught in transit. */
-  readonly tally: {
-    readonly of: "markers" | "coins";
-    readonly count: number;
-    readonly goal: number;
-  } | null;
+  /** How many markers have arrived, and how many the snapshot needs. */
+  readonly tally: { readonly count: number; readonly goal: number } | null;
   readonly isFifo: boolean;
   /** The total of the previous snapshot, if it's complete and the latest one isn't. */
   readonly checkpoint: number | null;
   /** The number of coins that the learner had to hide, if the audit missed some but not that many. */
   readonly missedGoal?: number;
+  /** In the final challenge, when each bank will take its photo, in simulated µs. */
+  readonly photoTimes?: readonly number[];
 }
 
 const MAX_BANKS = 3;
@@ -143,36 +142,48 @@ export const closeUp = diagramMetric("close-up", (draw, world) =>
 export const movableCut = diagramMetric("movable-cut", (draw, world) =>
   pictureOf(draw, world, "movable"),
 );
-/** Creates a picture of the town that also keeps a count. */
-const tallyMetric = (id: string, tallyOf: (facts: Town) => Town["tally"]) =>
-  diagramMetric(id, (draw, world) => {
-    const picture = pictureOf(draw, world, "town");
-    return picture && { ...picture, facts: { ...picture.facts, tally: tallyOf(picture.facts) } };
-  });
-export const markerCount = tallyMetric("marker-count", ({ banks }) => {
-  const inlets = banks.flatMap((bank) => bank.inlets);
+export const markerCount = diagramMetric("marker-count", (draw, world) => {
+  const picture = pictureOf(draw, world, "town");
+  if (!picture) return null;
+  const inlets = picture.facts.banks.flatMap((bank) => bank.inlets);
   const count = inlets.filter(({ state }) => state === "closed").length;
-  return { of: "markers", count, goal: inlets.length };
+  return { ...picture, facts: { ...picture.facts, tally: { count, goal: inlets.length } } };
 });
-/** The goal is two manual payments. */
-export const coinCount = tallyMetric("coin-count", ({ audit }) => ({
-  of: "coins",
-  count: audit.caught,
-  goal: 20,
-}));
 export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, world, "steps"));
 export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
+
+/** When every audit of the final challenge starts. */
+const AUDIT_START = SECOND;
+
+/** Returns when each bank's first marker arrives, by the fastest route from the initiator. */
+function photoTimesOf(banks: readonly Branch[], initiator: NodeId): number[] {
+  const timeOf = (id: NodeId, hops: number): number => {
+    if (id === initiator) return AUDIT_START;
+    if (hops === 0) return Infinity;
+    const { inlets } = banks.find((bank) => bank.id === id)!;
+    return Math.min(...inlets.map(({ from, delay }) => timeOf(from, hops - 1) + delay));
+  };
+  return banks.map(({ id }) => timeOf(id, banks.length - 1));
+}
+
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
-const hidingMetric = (id: string, goal: number) =>
+const hidingMetric = (id: string, initiator: NodeId, goal: number) =>
   diagramMetric(id, (draw, world) => {
     const { isComplete } = recordedTotal(world, latestNumber(world));
     const picture = pictureOf(draw, world, isComplete ? "close-up" : "town");
     if (!picture) return null;
     const { money, total } = picture.facts.audit;
     const hidden = money - (total ?? money);
-    const facts = { ...picture.facts, ...(hidden > 0 && hidden < goal && { missedGoal: goal }) };
+    const facts = {
+      ...picture.facts,
+      photoTimes: photoTimesOf(picture.facts.banks, initiator),
+      ...(hidden > 0 && hidden < goal && { missedGoal: goal }),
+    };
     return { ...picture, title: "Which payments miss the photos?", facts };
   });
-export const townThenCut = hidingMetric("town-then-cut", 10);
-export const hideTwo = hidingMetric("hide-two", 20);
+export const audits = [
+  hidingMetric("audit-by-a", "p", 20),
+  hidingMetric("audit-by-b", "q", 10),
+  hidingMetric("audit-by-c", "r", 10),
+];

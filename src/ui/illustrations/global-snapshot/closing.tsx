@@ -25,6 +25,10 @@ function Picture({ width, height }: PictureProps<null>) {
   const font = width > 500 ? 21 : 14;
   const audit = AUDITS[index]!;
   const isClosed = ending === "closed";
+  const isSmudged = audit.isSmudged === true && ending === null;
+  const question = isSmudged
+    ? `${index + 1} p.m. The pipe records are smudged. Done?`
+    : `The ${index + 1} p.m. snapshot. Is the work done?`;
   const decide = (goesHome: boolean): Game => {
     const result = endingOf(audit, goesHome);
     return { index: result === null ? index + 1 : index, ending: result };
@@ -45,7 +49,11 @@ function Picture({ width, height }: PictureProps<null>) {
   };
   return (
     <>
-      <Pair moment={{ ...audit, words: [wordOf(0), wordOf(1)] }} width={width} height={height} />
+      <Pair
+        moment={{ ...audit, isSmudged, words: [wordOf(0), wordOf(1)] }}
+        width={width}
+        height={height}
+      />
       <Emblem
         name={isClosed ? "party-popper" : "camera"}
         x={width / 2}
@@ -56,7 +64,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Chip
           x={width / 2}
           y={0.71 * height}
-          text={ending ? VERDICTS[ending] : `The ${index + 1} p.m. snapshot. Is the work done?`}
+          text={ending ? VERDICTS[ending] : question}
           hue={ending ? (isClosed ? "good" : "bad") : "purple"}
           look={ending ? "solid" : "soft"}
           size={font}

@@ -29,11 +29,19 @@ function Picture({
   const xOf = (i: number) => (i - (banks.length - 1) / 2) * step;
   const [start, end] = [placeOf(0), placeOf(last)];
   const [rise, drop] = [70 * scale, 54 * scale + 26];
-  /** Names the bank whose balance fell, if there's room for a label. */
+  /** Names the bank whose balance fell. */
   const changeOf = (before: readonly number[], after: readonly number[]) => {
     const payer = banks.find((_, i) => after[i]! < before[i]!);
-    return isNarrow || payer === undefined ? undefined : `${payer} pays`;
+    return payer === undefined ? undefined : `${payer} pays`;
   };
+  const changes = [
+    changeOf(states[0]!, states[1]!),
+    changeOf(states[1]!, states[last]!),
+    changeOf(states[0]!, recorded),
+    changeOf(recorded, states[last]!),
+  ];
+  // A narrow picture's arrows are too short to carry their labels.
+  const labels = isNarrow ? [] : changes;
   const inTransit = (state: readonly number[]) => ({
     text: `+ ${state.reduce((rest, balance) => rest - balance, money)} in transit`,
     hue: "warning" as const,
@@ -52,7 +60,7 @@ function Picture({
       <Arrow
         from={[start[0], start[1] - rise]}
         to={[width / 2 - margin, 0.2 * height]}
-        label={changeOf(states[0]!, states[1]!)}
+        label={labels[0]}
         bend={16}
         hue="blue"
         width={4}
@@ -60,7 +68,7 @@ function Picture({
       <Arrow
         from={[width / 2 + margin, 0.2 * height]}
         to={[end[0], end[1] - rise]}
-        label={changeOf(states[1]!, states[last]!)}
+        label={labels[1]}
         bend={16}
         hue="blue"
         width={4}
@@ -68,7 +76,7 @@ function Picture({
       <Arrow
         from={[start[0], start[1] + drop]}
         to={[snapshot[0] - margin, snapshot[1]]}
-        label={changeOf(states[0]!, recorded)}
+        label={labels[2]}
         bend={-16}
         hue="purple"
         width={4}
@@ -77,12 +85,27 @@ function Picture({
       <Arrow
         from={[snapshot[0] + margin, snapshot[1] + 12]}
         to={[end[0], end[1] + drop + 28]}
-        label={changeOf(recorded, states[last]!)}
+        label={labels[3]}
         bend={-16}
         hue="purple"
         width={4}
         isDashed
       />
+      {isNarrow &&
+        changes.map(
+          (text, i) =>
+            text && (
+              <Chip
+                key={i}
+                x={i % 2 === 0 ? 6 : width - 6}
+                y={height * (i < 2 ? 0.16 : 0.85)}
+                anchor={i % 2 === 0 ? "start" : "end"}
+                text={text}
+                hue={i < 2 ? "blue" : "purple"}
+                size={size}
+              />
+            ),
+        )}
       {states.map((state, i) => (
         <At key={i} x={placeOf(i)[0]} y={placeOf(i)[1]}>
           {banks.map((id, k) => (

@@ -20,11 +20,10 @@ import { endsOf, layoutOf } from "./parts/layouts.ts";
 import { Diagram, Sum } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
+import { Planner } from "./parts/Planner.tsx";
+import { Rules } from "./parts/Rules.tsx";
 
 type Props = PictureProps<Town>;
-
-const STEPS = "1. Take a photo\n2. Send markers\n3. Record pipes";
-const CHILD_STEPS = "1. Count\n2. Roll notes\n3. Watch pipes";
 
 /** Draws one of two runs, which has room only for the diagram and the sum. */
 function Strip({ facts, width, height, time }: Props) {
@@ -62,42 +61,17 @@ function Miscount({
   );
 }
 
-/** Labels each link with its delay. */
-function Delays(props: Props) {
-  const { banks } = props.facts;
-  const [size, gap] = props.width < 500 ? [13, 42] : [20, 60];
-  return Object.entries(layoutOf(props, false).routes).map(([pair, [start, end]]) => {
-    const [sender, receiver] = pair.split(" ").map((i) => banks[Number(i)]!);
-    const { delay } = receiver!.inlets.find(({ from }) => from === sender!.id)!;
-    const [x, y] = along(start, end, 0.5);
-    // The label is beside the link, so that it doesn't cover a message.
-    const outward = Math.sign(start[1] - end[1]);
-    return (
-      <Chip
-        key={pair}
-        x={x + outward * gap}
-        y={y + 0.9 * gap}
-        text={`${delay / 1e6} s`}
-        size={size}
-      />
-    );
-  });
-}
-
-/** Keeps count between three banks. It turns red if the audit ends short of the goal. */
-function Scoreboard({ facts: { tally, audit }, width }: Props) {
-  const { isForChild } = useEnvironment();
+/** Counts the markers that have arrived. */
+function Scoreboard({ facts: { tally }, width }: Props) {
   if (tally === null) return null;
-  const { of, count, goal } = tally;
-  const label = of === "coins" ? "Caught" : isForChild ? "Notes in" : "Markers in";
-  const hue = count >= goal ? "good" : audit.total === null ? "purple" : "bad";
+  const { count, goal } = tally;
   return (
     <Chip
-      x={width < 500 ? 296 : width / 2 - (of === "coins" ? 24 : 0)}
+      x={width < 500 ? 296 : width / 2}
       y={width < 500 ? 228 : 186}
-      text={`${label}:\n${count} of ${goal}`}
-      hue={hue}
-      look={hue === "purple" ? "soft" : "solid"}
+      text={`Markers in:\n${count} of ${goal}`}
+      hue={count < goal ? "purple" : "good"}
+      look={count < goal ? "soft" : "solid"}
       size={width < 500 ? 13 : 20}
     />
   );
@@ -106,6 +80,7 @@ function Scoreboard({ facts: { tally, audit }, width }: Props) {
 function Picture(props: Props) {
   const { facts, width, height, time, messages, deciding } = props;
   const { isCut, isForChild, nodeOf, you, isPlanning } = useEnvironment();
+  if (isPlanning && facts.photoTimes) return <Planner {...props} photoTimes={facts.photoTimes} />;
   const isPaired = height < 250;
   if (isPaired && (!isForChild || facts.banks.length > 2)) return <Strip {...props} />;
   if (facts.view === "instant") return <Instant {...props} />;
@@ -119,9 +94,7 @@ function Picture(props: Props) {
   const isHidden = (id: string) => viewer !== null && viewer !== id;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const { total, money } = facts.audit;
-  // A right total is nothing to cheer about if the learner missed the goal.
-  const isShort = total !== null && facts.tally !== null && facts.tally.count < facts.tally.goal;
-  const mood = total === null || isShort ? "neutral" : total === money ? "happy" : "worried";
+  const mood = total === null ? "neutral" : total === money ? "happy" : "worried";
   // A child gets to guess where the missing marbles are before the next beat shows it.
   const isGuessing = isForChild && !isPaired && facts.view === "town" && (total ?? money) < money;
   const pipes = facts.banks.flatMap(({ id, inlets }, receiver) =>
@@ -186,17 +159,8 @@ function Picture(props: Props) {
           </At>
         </g>
       ))}
-      {facts.hasSteps && (
-        <Chip
-          x={isNarrow ? 296 : width / 2}
-          y={isNarrow ? 228 : 186}
-          text={isForChild ? CHILD_STEPS : STEPS}
-          hue="purple"
-          size={isNarrow ? 13 : 20}
-        />
-      )}
+      {facts.hasSteps && <Rules {...props} />}
       <Scoreboard {...props} />
-      {isPlanning && <Delays {...props} />}
       {own >= 0 && (
         <>
           <Place
@@ -249,7 +213,7 @@ function Picture(props: Props) {
         })}
       {!isNarrow && !isForChild && !facts.isLab && (
         <Accusation
-          audit={deciding === null && !isShort ? facts.audit : { ...facts.audit, total: null }}
+          audit={deciding === null ? facts.audit : { ...facts.audit, total: null }}
           at={isRoomy ? [92, 388] : sum}
           reach={isRoomy ? 42 : 188}
           isStuck={
@@ -258,7 +222,7 @@ function Picture(props: Props) {
           }
         />
       )}
-      {facts.checkpoint !== null && !facts.isLab && facts.banks.length > 2 && (
+      {facts.checkpoint !== null && !facts.isLab && !facts.tally && facts.banks.length > 2 && (
         <Chip
           x={width / 2}
           y={isNarrow ? 104 : 172}
@@ -296,19 +260,26 @@ export default {
     [370, 330],
     [360, 170],
   ],
-  describe: ({ facts: { banks, audit }, deciding }) =>
-    [
-      ...banks
-        .filter(({ id }) => deciding === null || deciding === id)
-        .flatMap(({ id, balance, photo, inlets }) => [
-          `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
-          ...inlets
-            .filter(({ state }) => deciding === null && state !== "idle")
-            .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
-        ]),
-      ...(audit.total === null || deciding !== null
-        ? []
-        : [`The total is ${audit.total} of ${audit.money}.`]),
-    ].join(" "),
+  describe: ({ facts: { banks, audit, photoTimes }, deciding, plan }) =>
+    plan && photoTimes
+      ? banks
+          .flatMap(({ id, inlets }, i) => [
+            `${id} will take its photo at ${photoTimes[i]! / 1e6} s.`,
+            ...inlets.map(({ from, delay }) => `A payment from ${from} takes ${delay / 1e6} s.`),
+          ])
+          .join(" ")
+      : [
+          ...banks
+            .filter(({ id }) => deciding === null || deciding === id)
+            .flatMap(({ id, balance, photo, inlets }) => [
+              `${id} has ${balance} coins${photo ? `, and its photo says ${photo.balance}` : ""}.`,
+              ...inlets
+                .filter(({ state }) => deciding === null && state !== "idle")
+                .map(({ from, state, coins }) => `From ${from}: ${state}, ${coins} coins.`),
+            ]),
+          ...(audit.total === null || deciding !== null
+            ? []
+            : [`The total is ${audit.total} of ${audit.money}.`]),
+        ].join(" "),
   Picture,
 } satisfies Drawing<Town>;

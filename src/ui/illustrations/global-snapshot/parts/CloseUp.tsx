@@ -44,6 +44,20 @@ function withCut(facts: Town, moved: Readonly<Record<string, number>>): Town {
   };
 }
 
+/** Returns the facts with only the markers and the recordings of the channels that caught coins. */
+function withCatches(facts: Town): Town {
+  const banks = facts.banks.map((bank) => ({
+    ...bank,
+    inlets: bank.inlets.filter(({ coins }) => coins > 0),
+  }));
+  const messages = facts.diagram.messages.filter(
+    ({ control, from, to }) =>
+      !control ||
+      banks.some(({ id, inlets }) => id === to && inlets.some((one) => one.from === from)),
+  );
+  return { ...facts, banks, diagram: { ...facts.diagram, messages } };
+}
+
 /** Adds up the photos, but checks only the cut, because a consistent one can still miss coins. */
 function CutVerdict({ facts: { audit, diagram }, size }: { facts: Town; size: number }) {
   const isBroken = diagram.messages.some(({ crosses }) => crosses === "backward");
@@ -82,6 +96,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const recordsChannels = facts.banks.some(({ inlets }) =>
     inlets.some(({ state }) => state !== "idle"),
   );
+  const hasMarkers = recordsChannels && facts.banks.length > 2;
   const isPerfectCrime = isHeist && isBroken && facts.audit.total === facts.audit.money;
   const goal = isPerfectCrime
     ? "Two errors cancel out!"
@@ -109,11 +124,11 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
       />
       <At y={band} scale={zoom}>
         <Diagram
-          facts={facts}
+          facts={hasMarkers && facts.audit.total !== null ? withCatches(facts) : facts}
           {...size}
           time={time}
           only={null}
-          hasMarkers={recordsChannels && facts.banks.length > 2}
+          hasMarkers={hasMarkers}
         />
         {isMovable &&
           diagram.events

@@ -40,9 +40,6 @@ export function Instant({ facts, width, height, time }: PictureProps<Town>) {
         {isDone && (
           <>
             <path d={`M${x} ${top} V${bottom}`} strokeWidth={4} style={{ stroke: color("blue") }} />
-            {[top + 26, bottom - 26].map((y, i) => (
-              <Chip key={i} x={x} y={y} text={`has ${balances[i]}`} hue="blue" look="solid" />
-            ))}
             <Thumb
               dial={createDial(
                 "The instant",
@@ -66,10 +63,10 @@ export function Instant({ facts, width, height, time }: PictureProps<Town>) {
           <g aria-live="polite">
             <Chip
               y={-16 * zoom}
-              text={`Really: ${balances.join(" and ")}`}
+              text={`At the line: ${balances.join(" and ")}`}
               hue="blue"
               look="solid"
-              size={17 * zoom}
+              size={16 * zoom}
             />
             <Text
               y={16 * zoom}

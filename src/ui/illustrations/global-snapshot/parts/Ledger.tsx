@@ -200,7 +200,7 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           <Explained as="Cut: everything up to each bank’s photo is in the snapshot">
             <path d={`M0 0 ${edge} H0 Z`} style={{ fill: tint(hue, 0.26) }} />
           </Explained>
-          {facts.view !== "town" && !hasMarkers && (
+          {facts.view !== "town" && (
             <path
               d={edge.replace("L", "M")}
               strokeWidth={2.5}

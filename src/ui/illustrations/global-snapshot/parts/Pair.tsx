@@ -7,11 +7,13 @@ export interface Moment {
   readonly balances: readonly [number, number];
   /** The index of the bank whose payment is in transit. */
   readonly payer?: number;
+  /** Hides what’s in the pipes. */
+  readonly isSmudged?: boolean;
 }
 
 /** Draws two large banks and their pipes at one moment of an example, and leaves the bottom third free. */
 export function Pair({
-  moment: { words, balances, payer },
+  moment: { words, balances, payer, isSmudged = false },
   width,
   height,
 }: {
@@ -39,10 +41,10 @@ export function Pair({
               style={{ fill: SURFACE, stroke: EDGE }}
             />
             <Text x={(0.13 - 0.26 * i) * width} text={i === 0 ? "→" : "←"} size={font} hue="gray" />
-            {payer === i ? (
+            {payer === i && !isSmudged ? (
               <Coin text="10" radius={18 * scale} />
             ) : (
-              <Text text="empty" size={font} hue="gray" />
+              <Text text={isSmudged ? "???" : "empty"} size={font} hue="gray" />
             )}
           </At>
           <At x={width * (0.17 + 0.66 * i)}>
