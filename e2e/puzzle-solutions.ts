@@ -142,7 +142,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "crdt/spelling": ["6.5", "Letter c", "Letter r", "Letter a", "Letter t", "Letter e", "Letter s"],
   "event-sourcing/history": ["1.4", ["The last event to add", "v5"], "Add them up"],
   "failure-detection/detour": [
-    "8.1",
+    "9.1",
     "Cut the direct link",
     "Cut the upper left link",
     "Cut the lower right link",
@@ -162,14 +162,14 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Add the 40",
     "Save offset",
   ],
-  "failure-detection/notebook": ["4.3", ["Count 1", "Copy"]],
+  "failure-detection/notebook": ["8.4", ["Count 1", "Copy"]],
   "failure-detection/tuning": [
-    "6.2",
-    "Give each link its own timeout",
+    "5.2",
     ["Upper timeout", "1.2 s"],
+    "Unlink the timeouts",
     ["Lower timeout", "2.4 s"],
   ],
-  "failure-detection/worst": ["3.1", ["Timeout", "3 s"]],
+  "failure-detection/worst": ["3.1", ["Timeout", "3 s"], "Test this timeout"],
   "global-snapshot/closing": ["6.4", "Stay open", "Stay open", "Stay open", "Stay open", "Go home"],
   "global-snapshot/parts/CloseUp": [
     "2.4",

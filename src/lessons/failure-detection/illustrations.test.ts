@@ -21,7 +21,7 @@ test("a heartbeat that is dropped on its way is drawn where Amy would have heard
 });
 
 test("the club calls 15 helicopters, and each extra second cuts them tenfold", () => {
-  const run = play(scenario, "3-ten.txt", 200.035);
+  const run = play(scenario, "7-ten.txt", 200.035);
   const { facts } = figureOf(run, "club") as { facts: Club };
   expect(facts.climbers.reduce((sum, { alarms }) => sum + alarms, 0)).toBe(15);
   expect(figureOf(run, "alarms")).toMatchObject({
@@ -30,7 +30,7 @@ test("the club calls 15 helicopters, and each extra second cuts them tenfold", (
 });
 
 test("phi accrual waits longer for the uneven link, and calls fewer helicopters", () => {
-  const run = play(scenario, "6-uneven.txt", 300);
+  const run = play(scenario, "5-uneven.txt", 300);
   expect(figureOf(run, "gaps")).toMatchObject({
     facts: { peers: [1.3e6, 3e6].map((timeout) => ({ timeout: expect.closeTo(timeout, -5) })) },
   });
@@ -47,7 +47,7 @@ test("in the lab's picture, a crashed node has no opinions, and both of its peer
 });
 
 test("the current gap starts at the last heartbeat that arrived, not at a lost one", () => {
-  expect(figureOf(play(scenario, "7-one-loss.txt", 31.5), "piles")).toMatchObject({
+  expect(figureOf(play(scenario, "6-one-loss.txt", 31.5), "piles")).toMatchObject({
     facts: { peers: [{ heardAt: 30_100_000 }] },
   });
 });

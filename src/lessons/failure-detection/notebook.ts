@@ -60,21 +60,24 @@ const worstCase = (kind: WorstCase["kind"], title: string) =>
     facts: { kind },
   }));
 
-/** The club's climbers in the order of their circle, and the one who fell. */
+/** The club's climbers in the order of their circle, and what they pass on about one of them. */
 export interface News {
+  readonly kind: "heartbeat" | "fall";
   readonly climbers: readonly NodeId[];
-  readonly fallen: NodeId;
+  readonly subject: NodeId;
 }
 
-const news = figureMetric("news", (): Illustration<News> => ({
-  type: "illustration",
-  name: "failure-detection/news",
-  title: "Arrows are pings, and orange ones share the news",
-  facts: { climbers: [1, 3, 4, 5, 6, 2, 7, 8, 9, 10].map((i) => `n${i}`), fallen: "n2" },
-}));
+const newsOf = (id: string, kind: News["kind"], title: string) =>
+  figureMetric(id, (): Illustration<News> => ({
+    type: "illustration",
+    name: "failure-detection/news",
+    title,
+    facts: { kind, climbers: [1, 3, 4, 5, 6, 2, 7, 8, 9, 10].map((i) => `n${i}`), subject: "n2" },
+  }));
 
 export const examples = [
-  news,
+  newsOf("relay", "heartbeat", "One heartbeat spreads by gossip"),
+  newsOf("news", "fall", "The news rides on pings (solid) and acks (dashed)"),
   notebookOf("notebook", "How many heartbeats has each climber sent?", false),
   notebookOf("stuck", "Amy’s list, with a 5 s timeout", true),
   worstCase("synchronous", "Synchronous: no message takes more than 2 s"),

@@ -50,8 +50,8 @@ const prepared = (name: string) =>
   readFileSync(new URL(`runs/${name}.txt`, import.meta.url), "utf8");
 
 test.each([
-  { name: "3-ten", seconds: 200, nodes: 10, loss: 0.1, counts: [1_598, 155, 15] },
-  { name: "4-hundred", seconds: 5, nodes: 100, loss: 0.01, counts: [309, 2, 0] },
+  { name: "7-ten", seconds: 200, nodes: 10, loss: 0.1, counts: [1_598, 155, 15] },
+  { name: "8-hundred", seconds: 5, nodes: 100, loss: 0.01, counts: [309, 2, 0] },
 ])("$name counts what its captions say, within three deviations of the formula", (row) => {
   expect(countsOf(played(prepared(row.name), row.seconds)).slice(0, 3)).toEqual(row.counts);
   for (const missed of [1, 2, 3]) {
@@ -66,7 +66,7 @@ test.each([
 ])(
   "the curve counts the mistakes that nodes really make with $detector",
   ({ detector, place, count }) => {
-    const run = played(prepared("6-uneven").replace("phi-3", detector), 300);
+    const run = played(prepared("5-uneven").replace("phi-3", detector), 300);
     // The wait for the very first heartbeat doesn't count as a gap.
     const withdrawn = run
       .events(1, run.trace.last)
@@ -95,7 +95,7 @@ test.each([1, 3, 8, 20] as const)(
 );
 
 test("the forecast predicts exactly the alarms that the nodes then raise", () => {
-  const run = played(prepared("3-ten").replace("10%", "40%"), 0.01);
+  const run = played(prepared("7-ten").replace("10%", "40%"), 0.01);
   const due: number[] = [];
   // The timeout ends half a period after the third heartbeat should have arrived.
   findLosses(run.world, 30 * SECOND, (sent) => due.push(sent + 50 * MILLISECOND + PERIOD / 2));
@@ -115,13 +115,13 @@ const forecastOf = ({ world }: Run) =>
   forecast.plots!(world.metrics[scenario.metrics.indexOf(forecast)] as boolean, world);
 
 test("the hundred nodes have 38 false alarms in their first hour", () => {
-  const [hour] = forecastOf(played(prepared("4-hundred"), 0.01));
+  const [hour] = forecastOf(played(prepared("8-hundred"), 0.01));
   expect(hour!.series.map(({ points }) => Math.round(points.at(-1)![1]))).toEqual([38, 35]);
 });
 
 test("the hundred nodes' first false alarm is at 73.2 s, when n61 suspects n66", () => {
   const alarms: string[] = [];
-  findLosses(played(prepared("4-hundred"), 0.01).world, 74 * SECOND, (sent, from, to) => {
+  findLosses(played(prepared("8-hundred"), 0.01).world, 74 * SECOND, (sent, from, to) => {
     const due = sent + 8 * MILLISECOND + PERIOD / 2;
     alarms.push(`${(due / SECOND).toFixed(1)} s: ${to} suspects ${from}`);
   });

@@ -87,11 +87,11 @@ function Row({
       const gap = start + (i * (LONGEST - start)) / SAMPLES;
       return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
     });
-  const alarm = timeout === null ? width : xOf(timeout);
   const isTall = height > 300;
   const isProbed = levels.length > 0;
+  const alarm = timeout === null || isProbed ? width : xOf(timeout);
+  const hue = isProbed ? "blue" : "orange";
   const mark = isProbed ? silence : timeout;
-  const isAlarmed = isProbed && timeout !== null && silence >= timeout;
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
@@ -113,12 +113,12 @@ function Row({
       {isProbed && (
         <path
           d={`M${xOf(silence)} ${ground} ${curveFrom(silence).join(" ")} V${ground} Z`}
-          style={{ fill: color("orange") }}
+          style={{ fill: tint("blue", 0.6) }}
         />
       )}
       <At x={left / 2} y={ground - figure / 2}>
         <Climber id={id} mood="happy" size={figure} />
-        {isTall && (
+        {isTall && !isProbed && (
           <Bubble y={-figure / 2 - 4} shift={size} text={"I’m never\nlate!"} size={size} />
         )}
         <Text y={figure / 2 + size} text={id} size={size} />
@@ -158,12 +158,8 @@ function Row({
         ground={ground}
         room={timeout === null ? ceiling - 22 : 0.8 * ceiling}
       />
-      {timeout !== null && (
-        <At
-          x={(alarm + width) / 2}
-          y={isAlarmed ? 0.42 * ground : ground - (isTall ? 0.72 : 0.3) * figure}
-          opacity={isAlarmed ? 1 : 0.4}
-        >
+      {timeout !== null && !isProbed && (
+        <At x={(alarm + width) / 2} y={ground - (isTall ? 0.72 : 0.3) * figure} opacity={0.4}>
           <Explained as="Alarm zone: a silence this long makes Amy call for help">
             <Helicopter size={isTall ? 2.4 * figure : figure} />
           </Explained>
@@ -172,44 +168,38 @@ function Row({
       {mark !== null && (
         <>
           <path
-            d={`M${xOf(mark)} ${ground} V${2.2 * size}`}
+            d={`M${xOf(mark)} ${ground} V${(isProbed ? 4.2 : 2.2) * size}`}
             strokeWidth={3}
-            style={{ stroke: color("orange") }}
+            style={{ stroke: color(hue) }}
           />
           <Chip
             x={Math.max(9 * size, Math.min(xOf(mark), width - 9 * size))}
-            y={1.4 * size}
+            y={(isProbed ? 2.8 : 1.4) * size}
             text={
               isProbed
-                ? rarityOf((mark - mean) / deviation)
+                ? `Silent for ${seconds(mark)}\n${rarityOf((mark - mean) / deviation)}`
                 : `timeout ${seconds(mark)}: φ = ${Math.round(phiOf((mark - mean) / deviation))}`
             }
-            hue="orange"
-            look={isAlarmed ? "solid" : "soft"}
+            hue={hue}
             size={1.1 * size}
           />
         </>
       )}
-      {levels.map((level, i) => {
-        // On a steady link, the levels are so close together that only the threshold fits.
-        const next = levels[i + 1];
-        if (next !== undefined && xOf(next) - xOf(level) < 3.8 * size) return null;
-        return (
-          <At key={i} x={xOf(level)} y={0.68 * ground}>
-            <path
-              d={`M0 0 V${0.32 * ground}`}
-              strokeWidth={2}
-              strokeDasharray="3 4"
-              style={{ stroke: color("gray") }}
-            />
-            <Chip text={`φ = ${i + 1}`} hue={next === undefined ? "orange" : "gray"} size={13} />
-          </At>
-        );
-      })}
+      {levels.map((level, i) => (
+        <At key={i} x={xOf(level)} y={(0.55 + 0.11 * i) * ground}>
+          <path
+            d={`M0 0 V${(0.45 - 0.11 * i) * ground}`}
+            strokeWidth={2}
+            strokeDasharray="3 4"
+            style={{ stroke: color("gray") }}
+          />
+          <Chip text={`φ = ${i + 1}`} hue="gray" size={size} />
+        </At>
+      ))}
       {isProbed && (
         <Thumb
           isBare
-          at={(gap) => [xOf(gap), 0.45 * ground]}
+          at={(gap) => [xOf(gap), 0.4 * ground]}
           dial={createDial("Silence", SILENCES, [silence, onProbe], seconds)}
         />
       )}
@@ -217,7 +207,12 @@ function Row({
   );
 }
 
-function Picture({ facts: { peers }, width, height, time }: PictureProps<Gaps>) {
+/** The score is explained on the last link alone, whose gaps vary the most. */
+const shownOf = ({ peers }: Gaps) =>
+  peers.some(({ levels }) => levels.length > 0) ? peers.slice(-1) : peers;
+
+function Picture({ facts, width, height, time }: PictureProps<Gaps>) {
+  const peers = shownOf(facts);
   const [probe, setProbe] = useState(2e6);
   return peers.map((peer, i) => (
     <At key={peer.id} y={(i * height) / peers.length}>
@@ -238,7 +233,7 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    facts.peers
+    shownOf(facts)
       .map(
         ({ id, mean, timeout }) =>
           `${id}: average gap ${seconds(mean)}${timeout === null ? "" : `, timeout ${seconds(timeout)}`}.`,

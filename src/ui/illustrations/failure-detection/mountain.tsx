@@ -285,7 +285,8 @@ function Rescue(props: Props) {
   }
   // On a phone's strip, the helicopter leaves room for the bill.
   const isTight = isStrip && props.width < 500;
-  const rescue = wait > 0 && props.width > 500 ? `${seconds(wait)} after his fall` : "Rescue!";
+  const delay = props.width > 500 ? `${seconds(wait)} after his fall` : `Took ${seconds(wait)}`;
+  const rescue = wait > 0 ? delay : "Rescue!";
   return (
     <At
       x={

@@ -1,4 +1,4 @@
-/** The learner steps through SWIM's rounds, as the news of Bo's fall spreads through the club. */
+/** The learner steps through rounds, as Bo's heartbeat spreads by gossip or the news of his fall spreads by SWIM. */
 import { useState } from "react";
 import type { News } from "../../../lessons/failure-detection/notebook.ts";
 import { Button } from "../kit/Button.tsx";
@@ -13,24 +13,30 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
-import { randomFrom, roundsOf } from "./parts/rumor.ts";
-import { Climber, Helicopter, Peak } from "./parts/Scenery.tsx";
+import { FANOUT, gossipOf, randomFrom, roundsOf } from "./parts/rumor.ts";
+import { Climber, Heart, Helicopter, Peak } from "./parts/Scenery.tsx";
 
-/** With this seed, Amy is the first to ping Bo. */
-const SEED = 513_599;
+/** With these seeds, Bo's heartbeat to Amy is lost, and Amy is the first to ping Bo after his fall. */
+const SEEDS = { heartbeat: 93_647, fall: 513_599 };
 
-function Picture({ facts: { climbers, fallen }, width, height }: PictureProps<News>) {
+function Club({ facts: { kind, climbers, subject }, width, height }: PictureProps<News>) {
   const [round, setRound] = useState(0);
   const [size, font, footer] = width > 500 ? [54, 16, 58] : [32, 13, 48];
-  const [bo, ground] = [climbers.indexOf(fallen), height - footer];
-  const rounds = roundsOf(climbers.length, bo, randomFrom(SEED));
-  const { pings, informed } = rounds[round]!;
+  const [bo, ground] = [climbers.indexOf(subject), height - footer];
+  const [hasFallen, others] = [kind === "fall", climbers.length - 1];
+  const rounds = (hasFallen ? roundsOf : gossipOf)(climbers.length, bo, randomFrom(SEEDS[kind]));
+  const { hops, informed } = rounds[round]!;
+  const hue = hasFallen ? "orange" : "purple";
   const isLast = round === rounds.length - 1;
   const action = isLast ? "Start over" : "Next round";
-  const detail =
-    round === 1
-      ? `${climbers[informed[0]!]} pinged ${fallen} and got no ack.`
-      : "Each climber picked just one peer.";
+  const opening = hasFallen
+    ? `${subject} just fell,\nand no one knows.`
+    : `${subject} has a new heartbeat,\nand no one has heard it.`;
+  const detail = !hasFallen
+    ? `The club sent ${FANOUT * climbers.length} messages, not ${others * climbers.length}.`
+    : round === 1
+      ? `${climbers[informed[0]!]} pinged ${subject} and got no ack.`
+      : "Each climber pinged just one peer.";
   const placeOf = (i: number): Point => {
     const angle = (2 * Math.PI * i) / climbers.length;
     return [
@@ -42,34 +48,58 @@ function Picture({ facts: { climbers, fallen }, width, height }: PictureProps<Ne
     <>
       <Peak width={width} height={ground} isPale />
       <ExampleTag x={4} y={14} anchor="start" size={13} />
-      {pings.map(({ from, to, isNews }) => (
-        <Arrow
-          key={from}
-          from={placeOf(from)}
-          to={placeOf(to)}
-          gap={0.5 * size + 10}
-          progress={to === bo ? 0.85 : 1}
-          isLost={to === bo}
-          hue={isNews ? "orange" : "purple"}
-          width={isNews || to === bo ? 5 : 1.5}
-        />
-      ))}
+      {hops.map(({ from, to, isNews, isLost, isAck }, i) => {
+        const matters = isNews || (isLost && (hasFallen || !informed.includes(to)));
+        return (
+          <g key={`${round} ${i}`} opacity={matters ? 1 : 0.25}>
+            <Arrow
+              from={placeOf(from)}
+              to={placeOf(to)}
+              gap={0.5 * size + 14}
+              isLost={isLost}
+              isDashed={isAck}
+              hue={isNews ? hue : "gray"}
+              width={matters ? 4 : 1.5}
+            />
+          </g>
+        );
+      })}
       {climbers.map((id, i) => {
         const [x, y] = placeOf(i);
         const knows = informed.includes(i);
+        const isDown = hasFallen && i === bo;
         return (
           <At key={id} x={x} y={y - 8}>
-            <At rotate={i === bo ? -78 : 0}>
-              <Climber id={id} size={size} mood={i === bo ? "sad" : knows ? "worried" : "happy"} />
+            <At rotate={isDown ? -78 : 0}>
+              <Climber
+                id={id}
+                size={size}
+                mood={
+                  isDown
+                    ? "sad"
+                    : hasFallen
+                      ? knows
+                        ? "worried"
+                        : "happy"
+                      : knows || i === bo
+                        ? "happy"
+                        : "neutral"
+                }
+              />
             </At>
             <Chip
               y={size / 2 + 8}
-              text={knows && width > 500 ? `${id} knows` : id}
-              hue={i === bo ? "bad" : knows ? "orange" : "gray"}
+              text={knows && width > 500 ? `${id} ${hasFallen ? "knows" : "heard"}` : id}
+              hue={isDown ? "bad" : knows ? hue : "gray"}
               look={knows ? "solid" : "soft"}
               size={13}
             />
-            {i === bo && informed.length > 0 && (
+            {!hasFallen && (knows || i === bo) && (
+              <At x={(x < width / 2 ? -0.5 : 0.5) * size} y={-0.3 * size}>
+                <Heart size={0.45 * size} />
+              </At>
+            )}
+            {isDown && informed.length > 0 && (
               <At x={-0.45 * size} y={-size}>
                 <Helicopter size={1.1 * size} />
               </At>
@@ -84,8 +114,8 @@ function Picture({ facts: { climbers, fallen }, width, height }: PictureProps<Ne
         anchor="start"
         text={
           round === 0
-            ? `${fallen} just fell,\nand no one knows.`
-            : `Round ${round}: ${informed.length} of ${pings.length} informed.\n${detail}`
+            ? opening
+            : `Round ${round}: ${informed.length} of ${others} informed.\n${detail}`
         }
         size={font}
       />
@@ -103,12 +133,18 @@ function Picture({ facts: { climbers, fallen }, width, height }: PictureProps<Ne
   );
 }
 
+function Picture(props: PictureProps<News>) {
+  return <Club key={props.facts.kind} {...props} />;
+}
+
 export default {
   sizes: [
     [720, 450],
     [370, 330],
   ],
-  describe: ({ facts: { fallen } }) =>
-    `An example. Each round, every climber pings one random peer. Whoever pings ${fallen} gets no ack, and later pings and acks spread the news.`,
+  describe: ({ facts: { kind, subject } }) =>
+    kind === "heartbeat"
+      ? `An example. Each round, every climber tells ${FANOUT} random peers, so ${subject}’s heartbeat reaches everyone even though some messages are lost.`
+      : `An example. Each round, every climber pings one random peer. Whoever pings ${subject} gets no ack, and later pings and acks spread the news.`,
   Picture,
 } satisfies Drawing<News>;

@@ -88,11 +88,14 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
 function Picture({ facts: { peers }, width, height }: PictureProps<Gaps>) {
   const [timeouts, setTimeouts] = useState<readonly number[]>([START, START]);
   const [isSplit, setSplit] = useState(false);
+  const [hasTried, setTried] = useState(false);
   const [footer, font] = width < 500 ? [46, 13] : [56, 17];
   const row = (height - footer) / peers.length;
   const isSolved = peers.every(({ gaps }, i) => fitOf(gaps, timeouts[i]!).isBest);
-  const change = (index: number, value: number) =>
+  const change = (index: number, value: number) => {
+    setTried(true);
     setTimeouts(timeouts.map((old, i) => (isSplit && i !== index ? old : value)));
+  };
   return (
     <>
       {peers.map((peer, i) => (
@@ -118,14 +121,16 @@ function Picture({ facts: { peers }, width, height }: PictureProps<Gaps>) {
             hue={isSolved ? "good" : "ink"}
             size={1.15 * font}
           />
+        ) : !hasTried ? (
+          <Text text="Both links share one timeout." size={1.15 * font} />
         ) : (
           <Button
-            label="Give each link its own timeout"
-            width={22 * font}
+            label="Unlink the timeouts"
+            width={14 * font}
             height={footer - 12}
             onPress={() => setSplit(true)}
           >
-            <Text text="Stuck? Give each link its own timeout" size={font} />
+            <Text text="Unlink the timeouts" size={font} />
           </Button>
         )}
       </At>

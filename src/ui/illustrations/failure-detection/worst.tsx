@@ -14,6 +14,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
@@ -24,6 +25,7 @@ type Props = PictureProps<WorstCase>;
 const [INTERVAL, MAX_DELAY] = [1, 2];
 const SAFE = INTERVAL + MAX_DELAY;
 const TIMEOUTS = [1.5, 2, 2.5, 3, 3.5, 4, 4.5];
+const TEST = "Test this timeout";
 
 function layoutOf({ width, height }: Props) {
   const xOf = (second: number) => width * (0.2 + 0.145 * second);
@@ -83,9 +85,9 @@ function Heartbeat({
         <g transform="scale(-1 1)">
           <Emblem
             name="snail"
-            x={-xOf(sent + 0.35 * delay)}
-            y={bo + 0.35 * (amy - bo) - 8}
-            size={2.4 * font}
+            x={-xOf(sent + 0.5 * delay) - 0.6 * font}
+            y={(bo + amy) / 2 - 0.9 * font}
+            size={3.4 * font}
           />
         </g>
       )}
@@ -97,7 +99,7 @@ function Backdrop({
   verdict,
   hue,
   ...props
-}: Props & { readonly verdict: string; readonly hue: Hue }) {
+}: Props & { readonly verdict: string | null; readonly hue: Hue }) {
   const { width, height } = props;
   const { xOf, bo, amy, font } = layoutOf(props);
   return (
@@ -105,7 +107,9 @@ function Backdrop({
       <Peak width={width} height={height} isPale />
       <ExampleTag x={8} y={height - 16} anchor="start" size={13} />
       <Text x={width - 12} y={height - 16} anchor="end" text="time →" size={font} />
-      <Chip x={width / 2} y={0.11 * height} text={verdict} hue={hue} size={1.1 * font} />
+      {verdict && (
+        <Chip x={width / 2} y={0.11 * height} text={verdict} hue={hue} size={1.1 * font} />
+      )}
       {[bo, amy].map((y) => (
         <g key={y}>
           <path d={`M${xOf(-0.2)} ${y} H${width - 8}`} strokeWidth={3} style={{ stroke: FAINT }} />
@@ -147,15 +151,23 @@ function tauntAt(timeout: number): string {
 
 /** The first heartbeat takes no time, and the second is as slow as the network's limit allows. */
 function Duel(props: Props) {
-  const [timeout, setTimeoutTo] = useState(props.facts.kind === "synchronous" ? 2 : SAFE);
-  const { xOf, amy, font } = layoutOf(props);
-  const gap = props.facts.kind === "synchronous" ? SAFE : timeout + 0.7;
+  const isPuzzle = props.facts.kind === "synchronous";
+  const [timeout, setTimeoutTo] = useState(isPuzzle ? 1.5 : SAFE);
+  // The second heartbeat would give the answer away, so it waits until the learner commits.
+  const [isSent, setSent] = useState(!isPuzzle);
+  const { xOf, bo, amy, font } = layoutOf(props);
+  const gap = isPuzzle ? SAFE : timeout + 0.7;
+  const choose = (value: number) => {
+    setTimeoutTo(value);
+    setSent(!isPuzzle);
+  };
   return (
     <>
       <Backdrop
         {...props}
         {...verdictOn(timeout, gap)}
-        {...(props.facts.kind === "asynchronous" && { verdict: tauntAt(timeout) })}
+        {...(!isPuzzle && { verdict: tauntAt(timeout) })}
+        {...(!isSent && { verdict: null, hue: "gray" as const })}
       />
       <Span
         {...props}
@@ -167,14 +179,6 @@ function Duel(props: Props) {
       />
       <Span
         {...props}
-        climber="bo"
-        from={INTERVAL}
-        to={gap}
-        text={`${props.width > 500 || gap >= SAFE ? "delay " : ""}${Number((gap - INTERVAL).toFixed(1))} s`}
-        hue="purple"
-      />
-      <Span
-        {...props}
         climber="amy"
         from={0}
         to={timeout}
@@ -182,17 +186,48 @@ function Duel(props: Props) {
         hue="orange"
       />
       <Heartbeat {...props} sent={0} delay={0} />
-      <Heartbeat {...props} sent={INTERVAL} delay={gap - INTERVAL} />
-      {timeout < gap && (
+      {isSent ? (
+        <>
+          <Span
+            {...props}
+            climber="bo"
+            from={INTERVAL}
+            to={gap}
+            text={`${props.width > 500 || gap >= SAFE ? "delay " : ""}${Number((gap - INTERVAL).toFixed(1))} s`}
+            hue="purple"
+          />
+          <Heartbeat {...props} sent={INTERVAL} delay={gap - INTERVAL} />
+        </>
+      ) : (
+        <>
+          <At x={xOf(INTERVAL)} y={bo}>
+            <Heart size={1.3 * font} />
+          </At>
+          <Text
+            x={xOf(INTERVAL) - 0.6 * font}
+            y={bo + 1.6 * font}
+            anchor="start"
+            text={`takes 0 to ${MAX_DELAY} s`}
+            hue="purple"
+            size={font}
+          />
+          <At x={props.width / 2} y={0.11 * props.height}>
+            <Button label={TEST} width={12 * font} height={44} onPress={() => setSent(true)}>
+              <Text text={TEST} size={1.1 * font} />
+            </Button>
+          </At>
+        </>
+      )}
+      {isSent && timeout < gap && (
         <At x={xOf(timeout) + 2 * font} y={amy + 3.8 * font}>
           <Helicopter size={4 * font} />
         </At>
       )}
       <Thumb
         at={(value) => [xOf(value), amy + 1.6 * font]}
-        dial={createDial("Timeout", TIMEOUTS, [timeout, setTimeoutTo], (value) => `${value} s`)}
+        dial={createDial("Timeout", TIMEOUTS, [timeout, choose], (value) => `${value} s`)}
       />
-      <Cheer when={timeout === gap} />
+      <Cheer when={isSent && timeout === gap} />
     </>
   );
 }
@@ -249,8 +284,7 @@ function Picture(props: Props) {
 }
 
 const DESCRIPTIONS = {
-  synchronous:
-    "One heartbeat arrives instantly. The next leaves 1 s later and takes 2 s, so Amy needs a 3 s timeout.",
+  synchronous: "One heartbeat arrives instantly. The next leaves 1 s later and can take up to 2 s.",
   rescue:
     "Bo’s last heartbeat takes 2 s, and then Amy waits 3 s, so she notices his fall after 5 s.",
   asynchronous: "Whatever timeout Amy picks, the next heartbeat arrives just after it.",

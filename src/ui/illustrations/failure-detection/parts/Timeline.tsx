@@ -20,6 +20,8 @@ const AHEAD = 1e6;
 const AXIS = 16;
 /** A timeout of this many µs fills its chart, unless the run has had a longer one. */
 const TALLEST = 5.5e6;
+/** A timeout that grows by more than this many µs gets a new label. */
+const JUMP = 0.1e6;
 /** The time between two heartbeats, in µs. */
 const PERIOD = 1e6;
 
@@ -57,6 +59,22 @@ function outlastedIn({ beats, opinion }: Mountain) {
       ([start, end]) =>
         end - start > 1.3 * PERIOD && opinion.every(({ from }) => from <= start || from > end),
     );
+}
+
+/** Splits the timeout's history wherever it jumps up, so that each stretch can have one label. */
+function stretchesOf(timeouts: readonly Phase<number>[], time: number) {
+  const starts = timeouts.filter(
+    ({ state }, i) => i === 0 || state > timeouts[i - 1]!.state + JUMP,
+  );
+  return starts.map(({ from: since, state: first }, i) => {
+    const until = starts[i + 1]?.from ?? time;
+    return {
+      since,
+      until,
+      first,
+      latest: timeouts.findLast(({ from }) => from < until)?.state ?? first,
+    };
+  });
 }
 
 interface TimelineProps {
@@ -237,19 +255,16 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           />
         );
       })}
-      {ticks.map((tick) => {
-        const phase = timeouts?.findLast(({ from: since }) => since <= 1e6 * tick);
+      {stretchesOf(timeouts ?? [], time).map(({ since, until, first, latest }) => {
+        const [a, b] = [seconds(first), seconds(latest)];
+        const text = a === b ? a : `${a} → ${b}`;
         return (
-          phase &&
-          (tick === every ||
-            phase !== timeouts?.findLast(({ from: since }) => since <= 1e6 * (tick - every))) &&
-          tick > 0 &&
-          1e6 * tick < time - 1e6 && (
+          measure(text, 13) < xOf(until) - xOf(since) && (
             <Text
-              key={tick}
-              x={xOf(1e6 * tick)}
-              y={yOf(4.5) - 9 - (heightOf(phase.state) < 18 ? heightOf(phase.state) : 0)}
-              text={seconds(phase.state)}
+              key={since}
+              x={(xOf(since) + xOf(until)) / 2}
+              y={yOf(4.5) - 8}
+              text={text}
               size={13}
             />
           )
