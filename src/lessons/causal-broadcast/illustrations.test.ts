@@ -46,7 +46,7 @@ test("a phone counts a message that it showed too early", () => {
 });
 
 test("pizza night takes all three messages in order", () => {
-  const dinners = ["mix-up", "pizza", "undecided"];
+  const dinners = ["mix-up", "in-order", "undecided"];
   expect(figureOf(play(scenario, "3-challenge.txt", 1.3), "pizza-night")).toMatchObject({
     facts: { phones: dinners.map((dinner) => ({ dinner })) },
   });

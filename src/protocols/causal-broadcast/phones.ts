@@ -31,7 +31,9 @@ export interface Phone {
   readonly lost: readonly Line[];
   readonly ticket: { readonly day: string; readonly isRight: boolean } | null;
   /** The newest dinner suggestion in the chat. It's null if the chat is about tickets. */
-  readonly dinner: "undecided" | "pizza" | "noodles" | "mix-up" | null;
+  readonly dinner: "undecided" | "pizza" | "noodles" | "mix-up" | "in-order" | null;
+  /** The messages that the final challenge asks for, in order. */
+  readonly agenda?: readonly string[];
 }
 
 export interface Check extends Line {
@@ -180,8 +182,9 @@ export const pizzaNight = figureMetric("pizza-night", (world) => {
     ...facts,
     phones: facts.phones.map((phone): Phone => {
       const lines = phone.chat.filter(({ text }) => AGENDA.includes(text));
-      if (lines.some(({ text }, i) => text !== AGENDA[i])) return { ...phone, dinner: "mix-up" };
-      return { ...phone, dinner: lines.length === AGENDA.length ? "pizza" : "undecided" };
+      const isMixedUp = lines.some(({ text }, i) => text !== AGENDA[i]);
+      const progress = lines.length === AGENDA.length ? "in-order" : "undecided";
+      return { ...phone, agenda: AGENDA, dinner: isMixedUp ? "mix-up" : progress };
     }),
   });
 });

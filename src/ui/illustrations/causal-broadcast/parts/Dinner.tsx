@@ -6,6 +6,7 @@ const DINNERS = {
   undecided: [null, "No dinner plan", "gray"],
   pizza: ["pizza", "Pizza it is!", "ink"],
   noodles: ["steaming-bowl", "Noodles it is!", "ink"],
+  "in-order": ["pizza", "Right order!", "good"],
   "mix-up": ["thinking-face", "Wrong order!", "bad"],
 } as const;
 

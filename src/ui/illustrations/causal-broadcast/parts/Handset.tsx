@@ -16,7 +16,6 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 import { Dinner } from "./Dinner.tsx";
-import { Draft } from "./Draft.tsx";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./Messages.tsx";
 import { Stickers, stickersOn } from "./Stickers.tsx";
 
@@ -156,7 +155,7 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
 export function Handset(props: HandsetProps) {
   const { isForChild, you, measure, isLab, isPlanning = false } = useEnvironment();
   const { phone, hasStamps, isHidden, width, height } = props;
-  const { id, status, vector, held, ticket, dinner } = phone;
+  const { id, status, vector, held, ticket, dinner, agenda = [] } = phone;
   const needsTray = isLab || held.length > 0 || (you === id && dinner === "undecided");
   const [chat, hasTray] = isHidden
     ? [[], false]
@@ -179,6 +178,7 @@ export function Handset(props: HandsetProps) {
       ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length))
       : [];
   const isOff = status !== "up";
+  const showsAgenda = agenda.length > 0 && !hasTray && (isPlanning || dinner === "undecided");
   return (
     <>
       <rect
@@ -243,7 +243,7 @@ export function Handset(props: HandsetProps) {
             <Text text={words} size={size} />
             {isEarly && (
               <Explained
-                as="Too early: shown before a message that its sender had seen"
+                as="Too early: shown before one of its causes"
                 forChild="Too early: another card should have come first"
               >
                 <Mark
@@ -284,7 +284,16 @@ export function Handset(props: HandsetProps) {
           </Explained>
         </At>
       ))}
-      {dinner && !isPlanning && !hasTray && !isHidden && !isOff && (
+      {showsAgenda && (
+        <Chip
+          y={height - 0.57 * tray}
+          text={agenda.map((text, i) => `${i + 1}. ${text}`).join("\n")}
+          look="open"
+          size={isLarge ? 17 : 13}
+          width={0.72 * width}
+        />
+      )}
+      {dinner && !showsAgenda && !hasTray && !isHidden && !isOff && (
         <At y={height}>
           <Dinner dinner={dinner} isLarge={isLarge} />
         </At>
@@ -314,9 +323,6 @@ export function Handset(props: HandsetProps) {
           </At>
         )
       )}
-      <At y={height + (isLarge ? -22 : 2)}>
-        <Draft id={id} width={width} />
-      </At>
     </>
   );
 }
