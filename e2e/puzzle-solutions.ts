@@ -69,7 +69,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "caching/gap": ["5.5", ["When the refill starts", "130 ms early"], "Run test"],
   "caching/race": ["3.5", ["When the set arrives", "65 ms"]],
   "cap/proof": ["2.4", "E: say Park", "E: wait", "A: refuse"],
-  "causal-broadcast/shuffle": ["4.4", ["Tacos?", "#1"], ["Or sushi?", "#2"], ["Hungry!", "#3"]],
+  "causal-broadcast/shuffle": ["4.4", ["Tacos?", "#1"], ["Or sushi?", "#2"], ["Hungry!", "#2"]],
   "chain-replication/sizing": ["6.3", ["Replicas", "n = 4"]],
   "circuit-breaker/bulkhead": ["4.3", ["The bulkhead", "4 workers"]],
   "circuit-breaker/layers": ["2.3", "Web retries", "Search retries"],

@@ -4,7 +4,7 @@ import { fixedPicture } from "#sdk";
 export const examples = [
   fixedPicture("sequencer", {
     name: "causal-broadcast/sequencer",
-    title: "One order for everyone",
+    title: "You’re the sequencer",
   }),
   fixedPicture("packaging", {
     name: "causal-broadcast/packaging",

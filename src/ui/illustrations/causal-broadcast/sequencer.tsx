@@ -1,11 +1,10 @@
-/** The learner numbers two concurrent messages, and every phone shows them in that order. */
+/** The learner numbers three messages. Every phone follows that order, whether or not it's causal. */
 import { useState } from "react";
-import type { Line } from "../../../protocols/causal-broadcast/phones.ts";
+import type { Line, Phone } from "../../../protocols/causal-broadcast/phones.ts";
 import {
   Arrow,
   At,
   Chip,
-  Emblem,
   ExampleTag,
   Panel,
   Person,
@@ -20,74 +19,89 @@ import { Handset } from "./parts/Handset.tsx";
 import { Balloon, hueFor } from "./parts/Messages.tsx";
 
 const IDEAS = [
-  { sender: "bob", text: "Pizza?", dinner: "pizza", emblem: "pizza", vector: { bob: 1 } },
-  {
-    sender: "cat",
-    text: "Noodles?",
-    dinner: "noodles",
-    emblem: "steaming-bowl",
-    vector: { cat: 1 },
-  },
-] as const satisfies readonly (Line & Record<"dinner" | "emblem", string>)[];
+  { sender: "bob", nth: "1st", text: "Pizza?", vector: { bob: 1 } },
+  { sender: "bob", nth: "2nd", text: "Large?", vector: { bob: 2 } },
+  { sender: "cat", nth: "1st", text: "Noodles?", vector: { cat: 1 } },
+] as const satisfies readonly (Line & { nth: string })[];
 
 type Idea = (typeof IDEAS)[number];
 
+const [PIZZA, LARGE, NOODLES] = IDEAS;
+
+/** Returns what every phone shows once the messages have these numbers. */
+function outcomeOf(order: readonly Idea[]) {
+  const chat = order.map((idea, i) => ({
+    ...idea,
+    isEarly: idea === LARGE && !order.slice(0, i).includes(PIZZA),
+  }));
+  const isDone = order.length === IDEAS.length;
+  const dish = order.indexOf(PIZZA) > order.indexOf(NOODLES) ? "pizza" : "noodles";
+  const dinner: Phone["dinner"] = isDone ? dish : "undecided";
+  return { chat, isDone, dinner, isCausal: !chat.some(({ isEarly }) => isEarly) };
+}
+
 function Picture({ width, height }: PictureProps<null>) {
   const [order, setOrder] = useState<readonly Idea[]>([]);
+  const [goal, setGoal] = useState(0);
+  const { chat, isDone, dinner, isCausal } = outcomeOf(order);
+  if (goal === 0 && dinner === "pizza" && isCausal) setGoal(1);
+  const isSolved = goal === 1 && isDone && !isCausal;
   const isWide = width > 500;
-  const [size, font, top, phone] = isWide ? [72, 19, 238, 184] : [44, 13, 178, 114];
-  const desk = { width: isWide ? 420 : 250, height: isWide ? 116 : 92 };
-  const middle = isWide ? width / 2 : width - desk.width / 2 - 6;
-  const isDone = order.length === IDEAS.length;
-  const dinner = isDone ? order.at(-1)!.dinner : "undecided";
-  const prompt = [
-    "You’re the sequencer. Pick #1.",
-    "Now hand out #2.",
-    "All three agree! Try the other order.",
-  ];
-  const number = (idea: Idea) =>
-    setOrder(isDone || order.includes(idea) ? [idea] : [...order, idea]);
+  const [size, font, top, phone] = isWide ? [58, 18, 208, 184] : [40, 13, 164, 114];
+  const desk = isWide ? { y: 46, height: 76 } : { y: 38, height: 58 };
+  const task =
+    goal === 1
+      ? "✓ Done! Now make it total, but not causal"
+      : isDone
+        ? `${isCausal ? "That’s noodles" : "That’s not causal"}. Click to start over.`
+        : "Goal 1 of 2: pizza for all, in causal order";
+  const number = (idea: Idea) => setOrder(order.includes(idea) ? [idea] : [...order, idea]);
   return (
     <>
-      <rect width={width} height={height} style={{ fill: SCENERY.sky }} />
+      <rect width={width} height={height} style={{ fill: isSolved ? SCENERY.dawn : SCENERY.sky }} />
       <Scenery y={0.78 * height} width={width} height={0.22 * height} fill={SCENERY.wood} />
-      <ExampleTag x={8} y={isWide ? 18 : 28} anchor="start" size={13} />
-      <At x={middle} y={8}>
-        <Panel x={-desk.width / 2} y={0} {...desk} />
-        <Text y={0.2 * desk.height} text={prompt[order.length]!} size={font} />
-        {IDEAS.map((idea, i) => (
-          <At key={idea.text} x={(i - 0.5) * 0.48 * desk.width} y={0.66 * desk.height}>
-            <Pressable label={`Number “${idea.text}”`} onPress={() => number(idea)}>
-              <Balloon
-                width={0.43 * desk.width}
-                height={0.5 * desk.height}
-                hue={hueFor(idea.sender)}
-                side={-1}
-              />
-              {order.includes(idea) ? (
-                <Chip
-                  x={-0.145 * desk.width}
-                  text={`#${order.indexOf(idea) + 1}`}
-                  hue={hueFor(idea.sender)}
-                  look="solid"
-                  size={font + 2}
-                />
-              ) : (
-                <Emblem name={idea.emblem} x={-0.145 * desk.width} size={2 * font} />
-              )}
-              <Text x={0.07 * desk.width} text={`${idea.sender}:\n${idea.text}`} size={font} />
-            </Pressable>
-          </At>
-        ))}
-      </At>
+      <ExampleTag x={8} y={18} anchor="start" size={13} />
+      <Chip
+        x={width - 8}
+        y={font + 5}
+        anchor="end"
+        text={isSolved ? "Solved! Total, but not FIFO or causal" : task}
+        hue={isSolved ? "good" : goal === 0 ? "warning" : "blue"}
+        look="solid"
+        size={font}
+      />
+      <Panel x={6} width={width - 12} {...desk} />
+      {IDEAS.map((idea, i) => (
+        <At key={idea.text} x={width * (0.5 + 0.31 * (i - 1))} y={desk.y + desk.height / 2}>
+          <Pressable label={`Number “${idea.text}”`} onPress={() => number(idea)}>
+            <Balloon
+              width={0.28 * width}
+              height={desk.height - 16}
+              hue={hueFor(idea.sender)}
+              side={-1}
+            />
+            <Chip
+              x={-0.09 * width}
+              text={`#${order.indexOf(idea) + 1 || "?"}`}
+              hue={hueFor(idea.sender)}
+              look={order.includes(idea) ? "solid" : "open"}
+              size={font}
+            />
+            <Text
+              x={0.048 * width}
+              text={`${idea.sender}’s ${idea.nth}:\n${idea.text}`}
+              size={font}
+            />
+          </Pressable>
+        </At>
+      ))}
       {["ann", "bob", "cat"].map((id, i) => {
         const x = (width * (2 * i + 1)) / 6;
-        const from = isWide ? middle + (i - 1) * 150 : middle + (i - 1.4) * 70;
         return (
           <g key={id}>
             <Arrow
-              from={[from, desk.height + 13]}
-              to={[x, top - size - 5]}
+              from={[width * (0.5 + 0.06 * (i - 1)), desk.y + desk.height + 5]}
+              to={i === 1 ? [x, top - size - 3] : [x - 0.6 * size * (i - 1), top - 0.7 * size]}
               hue={order.length > 0 ? "blue" : "gray"}
               width={3}
             />
@@ -97,14 +111,14 @@ function Picture({ width, height }: PictureProps<null>) {
                 y={-size / 2}
                 size={size}
                 shirt={hueFor(id)}
-                mood={isDone ? "happy" : "neutral"}
+                mood={isCausal ? (isDone ? "happy" : "neutral") : "worried"}
               />
               <Handset
                 phone={{
                   id,
                   status: "up",
                   vector: null,
-                  chat: order.map((idea) => ({ ...idea, isEarly: false })),
+                  chat,
                   held: [],
                   queued: 0,
                   lost: [],
@@ -130,6 +144,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "In this example, you number “Pizza?” and “Noodles?” Every phone shows them in your order, so everyone picks the same dinner.",
+    "In this example, you number Bob’s first message, “Pizza?” his second, “Large?” and Cat’s “Noodles?” Every phone shows them in your order. First get everyone to pizza in causal order, and then violate causal order.",
   Picture,
 } satisfies Drawing<null>;

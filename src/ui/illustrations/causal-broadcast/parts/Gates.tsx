@@ -83,16 +83,12 @@ function Row({ check, own, xOf, isLarge }: RowProps) {
         const isSender = id === sender;
         const rule = `Rule ${isSender ? 1 : 2}`;
         const answer = isShut ? "no" : "yes";
-        const [long, short] = isSender
-          ? [`Next is #${seen + 1}`, `next #${seen + 1}`]
-          : [`${isShut ? "Seen only" : "Seen"} ${seen}`, `seen ${seen}`];
+        const fact = isSender ? `Next is #${seen + 1}` : `${isShut ? "Seen only" : "Seen"} ${seen}`;
         // A delivery changes the counts, so only the answer is still true afterward.
         const reason =
-          state === "delivered"
-            ? `${rule}:${isLarge ? " " : "\n"}${answer}`
-            : isLarge
-              ? `${long}\n${rule}: ${answer}`
-              : `${rule}:\n${short}`;
+          isLarge && state !== "delivered"
+            ? `${fact}\n${rule}: ${answer}`
+            : `${rule}:${isLarge ? " " : "\n"}${answer}`;
         return (
           <At key={id} x={xOf(i)}>
             {(isShut || state === "released") && (

@@ -51,7 +51,7 @@ export function Race({
         x={xOf(0)}
         y={footing}
         anchor="start"
-        text={`${answerer} thinks, and then answers ${reader}`}
+        text={`${answerer} gets it, thinks, and answers`}
         size={13}
         hue={hueFor(answerer)}
       />

@@ -5,7 +5,7 @@ import type { Line } from "../../../../protocols/causal-broadcast/phones.ts";
 export const CHAT: readonly Line[] = [
   { sender: "cat", text: "Hungry!", vector: { ann: 0, bob: 0, cat: 1 } },
   { sender: "ann", text: "Tacos?", vector: { ann: 1, bob: 0, cat: 0 } },
-  { sender: "ann", text: "Or sushi?", vector: { ann: 2, bob: 0, cat: 0 } },
+  { sender: "ann", text: "Or sushi?", vector: { ann: 2, bob: 0, cat: 1 } },
   { sender: "bob", text: "Both!", vector: { ann: 2, bob: 1, cat: 1 } },
 ];
 
@@ -16,22 +16,27 @@ const ORDERS = [
   {
     name: "FIFO",
     rule: "Each sender’s\norder is kept.",
+    complaint: "A sender’s own\norder is broken.",
     precedes: (a: Line, b: Line) => a.sender === b.sender && isCause(a, b),
   },
-  { name: "Causal", rule: "Every cause\ncomes first.", precedes: isCause },
+  {
+    name: "Causal",
+    rule: "Every cause\ncomes first.",
+    complaint: "A message comes\nbefore its cause.",
+    precedes: isCause,
+  },
   {
     name: "Total",
     rule: "It matches\nthe other phones.",
+    complaint: "It differs from\nthe other phones.",
     precedes: (a: Line, b: Line) => CHAT.indexOf(a) < CHAT.indexOf(b),
   },
 ];
 
 export function check(chat: readonly Line[]) {
-  return ORDERS.map(({ name, rule, precedes }) => {
-    const early = chat.find((line, i) => chat.slice(i + 1).some((later) => precedes(later, line)));
-    const complaint =
-      name === "Total" ? "It differs from\nthe other phones." : `“${early?.text}”\nis too early.`;
-    return { name, holds: !early, text: early ? complaint : rule };
+  return ORDERS.map(({ name, rule, complaint, precedes }) => {
+    const holds = !chat.some((line, i) => chat.slice(i + 1).some((later) => precedes(later, line)));
+    return { name, holds, text: holds ? rule : complaint };
   });
 }
 
