@@ -84,6 +84,7 @@ function Log({
   grid: Grid;
   conflict?: number | undefined;
 }) {
+  const { isForChild } = useEnvironment();
   return (
     <>
       <Track width={grid.width - 4} height={CAR} />
@@ -100,7 +101,9 @@ function Log({
             isCommitted={entry.index <= train.commitIndex}
             conflicts={entry.index === conflict}
           />
-          {entry.index === conflict && <Text y={50} text="differs" hue="bad" />}
+          {entry.index === conflict && (
+            <Text y={52} text={isForChild ? "differs" : "wrong\nterm"} hue="bad" />
+          )}
         </At>
       ))}
     </>

@@ -109,6 +109,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const isOld = (index: number) =>
     !facts.countsOld &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
+  // On a phone, the tallies fit beside only a short train. Otherwise, the last one moves to the header.
+  const isBeside = isWide || (!isLab && lead === 0 && longest < 5);
   // Bob stands beyond the chasm, and a server that is deciding can't see who got a confirmation.
   const bob = isSplit && facts.clients[1];
   const platform = isWide ? 130 : 54;
@@ -210,12 +212,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           shift={isWide ? 0 : -28}
         />
       )}
-      {counted.slice(isWide ? 0 : -1).map((index, i, { length }) => (
+      {counted.slice(isBeside ? 0 : -1).map((index, i, { length }) => (
         <At
           key={index}
           x={isForChild && isWide ? trunk - 10 : trunk}
           y={
-            isWide
+            isBeside
               ? yOf(trains.indexOf(leader!)) + 25 * (i - length / 2) + 10
               : top - sizes.header / 2
           }
@@ -227,6 +229,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
             isOld={isOld(index)}
             hasRoom={isWide && !isLab && tailOf(leader!, layout) + 190 < trunk}
             isWide={isWide}
+            isNamed={isBeside}
           />
         </At>
       ))}
@@ -248,6 +251,7 @@ function Tally({
   isOld,
   hasRoom,
   isWide,
+  isNamed,
 }: {
   trains: readonly Train[];
   leader: Train;
@@ -255,9 +259,10 @@ function Tally({
   isOld: boolean;
   hasRoom: boolean;
   isWide: boolean;
+  isNamed: boolean;
 }) {
   const count = trains.filter((train) => train === leader || train.matchIndex >= index).length;
-  const name = isWide ? `${leader.log.find((entry) => entry.index === index)!.text}: ` : "";
+  const name = isNamed ? `${leader.log.find((entry) => entry.index === index)!.text}: ` : "";
   const isCommitted = index <= leader.commitIndex;
   const verdict = isCommitted ? "committed too" : "old term, doesn’t count";
   const old = hasRoom ? verdict : "old term";

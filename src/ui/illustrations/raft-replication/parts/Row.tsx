@@ -16,7 +16,7 @@ import {
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
-import { Calendar, Car, Engine, Track, Tunnel, Wreck } from "./Stock.tsx";
+import { Calendar, Car, Covered, Engine, Track, Wreck } from "./Stock.tsx";
 import { hueOfMessage, isAboutVotes, isReply, wordFor } from "./traffic.ts";
 import { withReason } from "./votes.ts";
 
@@ -198,7 +198,7 @@ export function Row(props: RowProps) {
   const isUnknown = deciding !== null && deciding !== train.id && !hasAcknowledged;
   // A request for a vote, or a rejection, tells the learner the term at the end of its sender's log.
   const told = (train.role === "asking" || message?.label === "no match") && train.log.at(-1);
-  const tunnel = told ? (told.index - first) * pitch - 22 : (isWide ? 4 : 2) * pitch;
+  const covered = told ? (told.index - first) * pitch - 7 : (isWide ? 4 : 2) * pitch;
   const width = pitch - (isWide ? 7 : 3);
   const isLeftBehind = isLab && first > 1 && endOf(train) < first;
   const compacted = train.baseIndex - first + 1;
@@ -244,9 +244,9 @@ export function Row(props: RowProps) {
       <At x={lead + engine / 2 + 6}>
         <Engine server={train} width={engine} height={car} />
       </At>
-      {isUnknown && tunnel > 0 && (
-        <At x={xOf(first - 0.45) + tunnel / 2}>
-          <Tunnel width={tunnel} height={car} />
+      {isUnknown && covered > 0 && (
+        <At x={xOf(first - 0.45) + covered / 2}>
+          <Covered width={covered} height={car} />
         </At>
       )}
       {isUnknown && told && (
@@ -298,7 +298,7 @@ export function Row(props: RowProps) {
                     ? "Conflict: the newest leader has a different entry here"
                     : index > train.commitIndex
                       ? "Dashed entry: this server doesn’t know if it’s final"
-                      : isFaded && "Faded entry: old and final"
+                      : isFaded && "Faded entry: settled earlier"
                 }
               >
                 <At opacity={isFaded ? 0.65 : 1}>
@@ -308,7 +308,6 @@ export function Row(props: RowProps) {
                     height={car}
                     isCommitted={index <= train.commitIndex}
                     conflicts={conflicts}
-                    isFlat={isFaded && (next !== undefined || yard.focus === "entries")}
                   />
                 </At>
               </Explained>

@@ -114,19 +114,10 @@ interface CarProps extends Box {
   readonly isCommitted: boolean;
   /** Whether the newest leader has a different entry at this index. */
   readonly conflicts: boolean;
-  /** Draws a low flatcar, without the term. An old no-op is an empty flatcar. */
-  readonly isFlat?: boolean;
 }
 
 /** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
-export function Car({
-  entry: { term, text },
-  isCommitted,
-  conflicts,
-  isFlat,
-  width,
-  height,
-}: CarProps) {
+export function Car({ entry: { term, text }, isCommitted, conflicts, width, height }: CarProps) {
   const { isForChild, measure } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
@@ -140,9 +131,9 @@ export function Car({
       )}
       <rect
         x={-right}
-        y={isFlat ? low - 21 : -low}
+        y={-low}
         width={width}
-        height={isFlat ? 21 : height}
+        height={height}
         rx={5}
         strokeWidth={conflicts ? 3.5 : 2}
         strokeDasharray={isCommitted ? undefined : "5 4"}
@@ -154,15 +145,13 @@ export function Car({
       {!isForChild && (
         <Wheels xs={[-0.33 * width, 0.33 * width]} y={low + 2} r={isWide ? 4.5 : 3.5} />
       )}
-      {!(isFlat && text === "no-op") && (
-        <Text
-          y={isFlat ? low - 11 : isForChild ? 0 : isWide ? -9 : -7.5}
-          text={fits(13) ? text : `${text.slice(0, 4)}…`}
-          size={isWide && !isFlat && fits(16) ? 16 : 13}
-          fill={ink}
-        />
-      )}
-      {!isForChild && !isFlat && (
+      <Text
+        y={isForChild ? 0 : isWide ? -9 : -7.5}
+        text={fits(13) ? text : `${text.slice(0, 4)}…`}
+        size={isWide && fits(16) ? 16 : 13}
+        fill={ink}
+      />
+      {!isForChild && (
         <Text y={7.5} text={`${isWide ? "term " : "t"}${term}`} size={13} weight={500} fill={ink} />
       )}
     </>
@@ -179,24 +168,18 @@ export function Wreck({ city, hue }: { city: string; hue: "bad" | "gray" }) {
   );
 }
 
-/** Draws a tunnel through a hill, which hides a log that the learner can't know. */
-export function Tunnel({ width, height }: Box) {
+/** Draws a covered wagon, which hides a log that the learner can't know. */
+export function Covered({ width, height }: Box) {
   return (
-    <g strokeWidth={2}>
+    <>
       <path
-        d={`M${6 - width / 2} ${height / 2 + 5} v${-height - 6} c${0.6 * width} -30 ${width} -10 ${width + 16} ${height + 6} Z`}
-        style={{ fill: tint("green", 0.28), stroke: EDGE }}
-      />
-      <rect
-        x={-width / 2}
-        y={-height / 2 - 7}
-        width={12}
-        height={height + 12}
-        rx={4}
+        d={`M${-width / 2} ${height / 2} v${14 - height} q0 -16 16 -16 h${width - 32} q16 0 16 16 v${height - 14} Z`}
+        strokeWidth={2}
         style={{ fill: SCENERY.stone, stroke: EDGE }}
       />
-      <Text x={4} text={width > 80 ? "log\nunknown" : "?"} />
-    </g>
+      <Wheels xs={[14 - width / 2, width / 2 - 14]} y={height / 2 + 2} r={4} />
+      <Text text={width > 90 ? "log unknown" : "?"} />
+    </>
   );
 }
 
