@@ -559,8 +559,8 @@ test("an untimed exercise offers the moves of its start, and counts a double cli
   // This untimed version of the exercise is won by crashing A at the start, which erases Oslo.
   const link = editedLesson(
     "raft-replication",
-    /`goal after 5s before 5\.555s n1 CRASHES`.*`solution at 5\.48s crash n1`/g,
-    "`goal c2 RETURNS read: ok, value Rome` `ends 12s` `solution at 5.3s crash n1` `untimed`",
+    /`goal after 5s before 5\.995s n1 CRASHES`.*`solution at 5\.7s crash n1`/g,
+    "`goal c2 RETURNS read: ok, value Rome` `ends 10s` `solution at 5.1s crash n1` `untimed`",
   );
   await page.goto(`./${link}?scene=7.exercise`);
   await expect(reader.caption).toContainText("Take your time");

@@ -272,8 +272,8 @@ test("the lab lights the line of pseudocode that is executing", async ({ page })
 for (const [at, label] of [
   ["cap?scene=2.3", "Stale read (consistency violated)"],
   ["raft-election?scene=6.3", "Two leaders in one term (safety violated)"],
-  ["raft-replication?scene=1.3", "A commit was lost · A read was stale"],
-  ["raft-replication?scene=6.6", "A commit was lost · A read was stale"],
+  ["raft-replication?scene=1.3", "A confirmed write was lost · A read was stale"],
+  ["raft-replication?scene=6.6", "A confirmed write was lost · A read was stale"],
   ["publish-subscribe?scene=4.4", "An event was skipped"],
   ["caching?scene=3.4", "A read was stale"],
 ] as const)

@@ -189,7 +189,7 @@ const own = lesson({
     ],
     "leader-append-only": ["A leader erased one of its own entries", "The captain erased a line!"],
     "log-matching": ["Logs diverged (Log Matching violated)", "The notebooks got mixed up!"],
-    "leader-completeness": ["A commit was lost", "A plan went missing!"],
+    "leader-completeness": ["A confirmed write was lost", "A plan went missing!"],
     "state-machine-safety": ["Applied entries differed", "The plans didn’t match!"],
     "effect-once": ["A request took effect twice", "One thing happened twice!"],
     linearizable: ["A read was stale", "That answer was old!"],
