@@ -355,7 +355,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "raft-membership/comeback": ["7.7", "Send B’s no-op", "Send C’s no-op", "Call an election"],
   "raft-membership/hasty": ["3.4", "Make D a voter", "Crash A", ["D’s log", "900 of 900 entries"]],
   "raft-membership/heckler": ["6.1", "Ignore it", "if I hear a leader", "Test 2: A crashes"],
-  "raft-reads/margin": ["7.4", ["Lease", "1.6 s"]],
+  "raft-reads/margin": ["7.4", ["Lease", "1.6 s"], "Test in real time"],
   "raft-reads/overlap": [
     "1.3",
     ["When Bob reads", "late"],

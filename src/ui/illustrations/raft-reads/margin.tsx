@@ -1,4 +1,5 @@
-/** A puzzle in which the learner fits the slowest clock's lease inside the fastest clock's promise. */
+/** A puzzle in which the learner predicts the longest safe lease. A test then stretches it to its length in real time. */
+import { useState } from "react";
 import type { Margin } from "../../../lessons/raft-reads/illustrations.ts";
 import {
   At,
@@ -18,6 +19,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { useDial } from "../kit/use-dial.ts";
@@ -28,6 +30,7 @@ const percent = (speed: number) => `${Math.round(100 * speed)}%`;
 
 const STOPS = Array.from({ length: 21 }, (_, i) => 1e6 + i * STEP);
 const REACTIONS = {
+  untested: { mood: "neutral", hue: "gray", says: "Will it end\nin time?" },
   unsafe: { mood: "sad", hue: "bad", says: "Rome could\nbe stale!" },
   short: { mood: "worried", hue: "warning", says: "Safe, but it\nends early." },
   best: { mood: "happy", hue: "good", says: "Safe, with no\ntime wasted!" },
@@ -74,12 +77,7 @@ function Ruler({ title, emblem, length, label, hue, second, width, limit, thickn
           />
         )}
       </g>
-      <Text
-        x={Math.min(end, limit) / 2 - 6}
-        y={0.42 * thickness}
-        text={label}
-        size={isWide ? 20 : 14}
-      />
+      <Text x={8} y={0.42 * thickness} anchor="start" text={label} size={isWide ? 20 : 14} />
       {end - limit > 2.4 * thickness && (
         <Text
           x={(limit + end) / 2 - 6}
@@ -104,7 +102,8 @@ function Picture({
   height,
 }: PictureProps<Margin>) {
   const dial = useDial("Lease", STOPS, STOPS.at(-1)!, seconds);
-  const fit = fitOf(dial.value, lease);
+  const [isTested, setTested] = useState(false);
+  const fit = isTested ? fitOf(dial.value, lease) : "untested";
   const { mood, ...reaction } = REACTIONS[fit];
   const isWide = width > 500;
   const [left, full, thickness] = [0.04 * width, 0.9 * width, 0.11 * height];
@@ -112,12 +111,14 @@ function Picture({
   const unit = (full * slowest * 1e6) / STOPS.at(-1)!;
   const real = promise / fastest;
   const limit = (unit * real) / 1e6;
+  const action = isTested ? "Change the lease" : "Test in real time";
   const rows = [
     {
       title: `n2’s clock: ${percent(fastest)} speed`,
       emblem: "high-voltage",
       second: unit / fastest,
       width: limit,
+      limit,
       length: promise,
       label: `promise: ${seconds(promise)}`,
       hue: "blue",
@@ -127,26 +128,37 @@ function Picture({
       emblem: "stopwatch",
       second: unit,
       width: limit,
+      limit,
       length: real,
       label: `${promise / 1e6} ÷ ${fastest.toFixed(1)} = ${seconds(real)}`,
       hue: "gray",
     },
     {
-      title: `n1’s clock: ${percent(slowest)} speed`,
+      title: isTested
+        ? "n1’s slow clock, lined up with real time"
+        : `n1’s lease on its clock: ${percent(slowest)} speed`,
       emblem: "snail",
-      second: unit / slowest,
-      width: full,
+      second: isTested ? unit / slowest : unit,
+      width: isTested ? full : full * slowest,
+      limit: isTested ? limit : full,
       length: dial.value,
-      label: `lease: ${seconds(dial.value)}`,
+      label: isTested
+        ? `${seconds(dial.value)} lasts ${seconds(dial.value / slowest)}`
+        : seconds(dial.value),
       hue: "orange",
     },
   ] as const;
-  const yOf = (row: number) => (0.13 + 0.3 * row) * height;
+  const yOf = (row: number) => (0.12 + 0.29 * row) * height;
   const [end, size, person] = [left + limit, isWide ? 18 : 13, isWide ? 112 : 58];
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
-      <rect x={end} width={width - end} height={height} style={{ fill: tint("purple", 0.16) }} />
+      <rect
+        x={end}
+        width={width - end}
+        height={isTested ? height : 0.64 * height}
+        style={{ fill: tint("purple", 0.16) }}
+      />
       <Cheer when={fit === "best"} />
       <Text
         x={(end + width) / 2}
@@ -157,7 +169,7 @@ function Picture({
       />
       {rows.map((row, i) => (
         <At key={row.hue} x={left} y={yOf(i)}>
-          <Ruler {...row} limit={limit} thickness={thickness} />
+          <Ruler {...row} thickness={thickness} />
         </At>
       ))}
       <At x={width - 0.6 * person} y={yOf(0) + 0.7 * thickness}>
@@ -195,11 +207,23 @@ function Picture({
         />
       )}
       <ExampleTag x={width - 8} y={height - 14} anchor="end" size={13} />
-      <Thumb
-        dial={dial}
-        at={(length) => [left + (unit * length) / slowest / 1e6, yOf(2) + thickness / 2]}
-        isBare
-      />
+      <At x={width / 2} y={height - (isWide ? 20 : 16)}>
+        <Button
+          label={action}
+          width={140}
+          height={isWide ? 32 : 26}
+          onPress={() => setTested(!isTested)}
+        >
+          <Text text={action} />
+        </Button>
+      </At>
+      {!isTested && (
+        <Thumb
+          dial={dial}
+          at={(length) => [left + (unit * length) / 1e6, yOf(2) + thickness / 2]}
+          isBare
+        />
+      )}
     </>
   );
 }

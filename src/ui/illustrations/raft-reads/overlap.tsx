@@ -69,12 +69,16 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
       <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.paper} />
       <ExampleTag x={width - 6} y={24} anchor="end" size={13} />
       <Text
-        x={10}
-        y={20}
+        x={62}
+        y={24}
         anchor="start"
-        text={fan === null ? "1. Allow both cities." : "2. Rule out Rome during the write."}
+        text={
+          fan === null
+            ? "1. Drag Bob’s read so that\neither answer is allowed."
+            : "2. Drag the fan’s read to rule out\nRome for Bob during the write."
+        }
         hue={isSolved ? "good" : "ink"}
-        size={16}
+        size={15}
       />
       <rect
         x={xOf(-HALF.write)}
