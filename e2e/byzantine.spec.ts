@@ -6,14 +6,17 @@ import { visit } from "./pages/visit.ts";
 
 test.use({ hasTouch: true });
 
-test("the learner recruits a traitor in the picture", async ({ page }) => {
+test("the learner writes two traitors’ messages in the picture", async ({ page }) => {
   const reader = new Reader(page);
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/byzantine-generals?scene=4.3");
   await reader.button("Your turn").click();
-  await page.locator('#stage [data-subject="node g3"]').tap();
-  await page.getByRole("menuitem", { name: /sends conflicting plans/ }).tap();
-  await expect(page.getByText("You turned Carl into a traitor")).toBeVisible();
+  for (const lie of ["g0 g3 order", "g4 g1 report", "g4 g3 report"]) {
+    const envelope = page.locator(`#stage [data-subject="lie ${lie} retreat"]`);
+    await envelope.tap();
+    await expect(envelope).toHaveAccessibleName(/the truth/);
+  }
+  await expect(page.getByText("You made Dana lie to Carl")).toBeVisible();
   await new Lab(page).goTo(4);
   await expect(reader.caption).toHaveText("Solved!");
 });

@@ -16,6 +16,13 @@ test("Adam rejects the order that Beth forged", () => {
   });
 });
 
+test("Adam accepts no order in the last round, because Carl’s has too few seals", () => {
+  const accepted = [{ signers: ["g0"] }, { signers: ["g0", "g2"] }, null];
+  expect(figure("scrolls", "6-late-order", 3.8)).toMatchObject({
+    facts: { accepted, outcome: "victory" },
+  });
+});
+
 test("Adam counts “retreat” only for the two traitors", () => {
   const results = ["attack", "attack", "attack", "retreat", "retreat"];
   expect(figure("tree", "5-you-are-adam", 4)).toMatchObject({

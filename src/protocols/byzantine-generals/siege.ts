@@ -3,7 +3,7 @@ import { figureMetric, type Illustration, type NodeId, type World } from "#sdk";
 import { loyalIn, namesOf, without } from "./figures.ts";
 import type { LieutenantContext } from "./lieutenant-state.ts";
 import { RETREAT, usesSignatures, type Plan } from "./messages.ts";
-import { valueOf } from "./relay-tree.ts";
+import { heardOn, pathsThrough, valueOf } from "./relay-tree.ts";
 import { commanders } from "./selectors.ts";
 
 export interface Vote {
@@ -34,6 +34,8 @@ export interface Siege {
   readonly about?: NodeId;
   /** How many lieutenants the row has room for, if the learner can add some. */
   readonly posts?: number;
+  /** Whether the learner writes the messages. */
+  readonly hasEnvelopes?: boolean;
 }
 
 function votesOf(lieutenant: LieutenantContext): Vote[] {
@@ -188,6 +190,18 @@ export const cockpit = figureMetric("cockpit", (world): Illustration<Siege> => (
   facts: siegeIn(world),
 }));
 
+/** An exercise can offer lies in its picture only under this ID, so the army's size picks the picture. */
+export const lies = figureMetric("lies", (world): Illustration<Siege> | null => {
+  if (world.nodes.length > 5) return null;
+  const isPlane = world.nodes.length === 4;
+  return {
+    type: "illustration",
+    name: isPlane ? "byzantine-generals/plane" : "byzantine-generals/plot",
+    title: isPlane ? "What does each computer send?" : "What will the traitors say?",
+    facts: { ...siegeIn(world), hasEnvelopes: true },
+  };
+});
+
 export const failures = figureMetric("failures", (world): Illustration<Siege> => ({
   type: "illustration",
   name: "byzantine-generals/failures",
@@ -263,6 +277,36 @@ const frameMetric = (id: string, witness: Frame["witness"]) =>
     facts: { ...siegeIn(world), witness },
   }));
 
+export interface SignedOrder {
+  readonly plan: Plan;
+  /** The commander, and then each lieutenant who forwarded it. */
+  readonly signers: readonly NodeId[];
+}
+
+export interface Scrolls extends Siege {
+  /** An order that the first lieutenant accepted in each round, or null if there's none. */
+  readonly accepted: readonly (SignedOrder | null)[];
+}
+
+function scrollsIn(world: World): Illustration<Scrolls> | null {
+  const [first] = loyalIn(world);
+  if (!first) return null;
+  const { id, commander, others, tree, depth } = first;
+  const accepted = Array.from({ length: depth + 1 }, (_, round) => {
+    const orders = pathsThrough(others, round).flatMap((relayers) => {
+      const plan = heardOn(tree, relayers);
+      return plan ? { plan, signers: [commander, ...relayers] } : [];
+    });
+    return orders[0] ?? null;
+  });
+  return {
+    type: "illustration",
+    name: "byzantine-generals/scrolls",
+    title: `The signed orders that reach ${id}`,
+    facts: { ...siegeIn(world), accepted },
+  };
+}
+
 /** These pictures each show one part of the siege from up close. */
 export const details = [
   frameMetric("frame-beth", 0),
@@ -273,10 +317,5 @@ export const details = [
     title: "Each lieutenant weighs the votes",
     facts: siegeIn(world),
   })),
-  figureMetric("scrolls", (world): Illustration<Siege> => ({
-    type: "illustration",
-    name: "byzantine-generals/scrolls",
-    title: "The orders that g1 holds",
-    facts: siegeIn(world),
-  })),
+  figureMetric("scrolls", scrollsIn),
 ];

@@ -8,6 +8,7 @@ import {
   Clickable,
   Crown,
   EDGE,
+  Explained,
   SCENERY,
   Scenery,
   SURFACE,
@@ -16,7 +17,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { HUES, Officer } from "./parts/Props.tsx";
+import { Envelope, useDrafts } from "./parts/Envelope.tsx";
+import { Face, HUES, Officer } from "./parts/Props.tsx";
 import { inFlight, planIn } from "./parts/trips.ts";
 
 const WORDS = { attack: "climb", retreat: "dive" } as const;
@@ -27,7 +29,7 @@ const wordFor = ({ isTraitor, obeys }: General) =>
   isTraitor ? "faulty" : obeys ? WORDS[obeys] : "…";
 
 function Picture({
-  facts: { commander, lieutenants, outcome },
+  facts: { commander, lieutenants, outcome, hasEnvelopes },
   width,
   height,
   messages,
@@ -45,6 +47,8 @@ function Picture({
   const tally = first?.obeys && first.votes.map(({ plan }) => WORDS[plan ?? "retreat"]).join(", ");
   // The labels don't shrink on a phone, so the plane needs a deeper belly to hold them.
   const belly = scale < 1 ? 136 : 92;
+  const draftOf = useDrafts(commander.id);
+  const middle = height / 2 + (hasEnvelopes ? 28 : 0);
   const outline = { stroke: EDGE, strokeWidth: 2.5 };
   return (
     <g>
@@ -54,7 +58,7 @@ function Picture({
           <path d={CLOUD} style={{ fill: `light-dark(${SURFACE}, ${SCENERY.metal})` }} />
         </At>
       ))}
-      <At x={width / 2} y={height / 2} rotate={tilt}>
+      <At x={width / 2} y={middle} rotate={tilt}>
         <At scale={scale}>
           <path
             d={`M-330 -60 L-335 -150 H-290 L-215 -60 Z M-60 ${belly} l-70 70 h55 l165 -70 Z`}
@@ -68,36 +72,69 @@ function Picture({
           />
           <path d="M268 -34 Q300 -24 318 0 H268 Z" {...outline} style={{ fill: SCENERY.water }} />
         </At>
-        {farthestFirst.map(([i, { id, votes }]) => {
-          const trip = inFlight(messages, computers[liar]?.id, id);
-          const progress = trip?.progress ?? 1;
-          const plan = trip
-            ? planIn(trip)
-            : votes.find(({ from }) => from === computers[liar]?.id)?.plan;
-          return (
-            plan && (
-              <Arrow
-                key={id}
-                from={topOf(liar)}
-                to={topOf(i)}
-                bend={
-                  Math.sign(i - liar) *
-                  (scale < 1 ? 36 * Math.abs(i - liar) - 10 : 50 * Math.abs(i - liar) - 30)
-                }
-                hue={HUES[plan]}
-                label={progress > 0.5 ? WORDS[plan] : undefined}
-                progress={progress}
-                isDashed={trip !== undefined}
-                width={3}
-              />
-            )
-          );
-        })}
+        {!hasEnvelopes &&
+          farthestFirst.map(([i, { id, votes }]) => {
+            const trip = inFlight(messages, computers[liar]?.id, id);
+            const progress = trip?.progress ?? 1;
+            const plan = trip
+              ? planIn(trip)
+              : votes.find(({ from }) => from === computers[liar]?.id)?.plan;
+            return (
+              plan && (
+                <Arrow
+                  key={id}
+                  from={topOf(liar)}
+                  to={topOf(i)}
+                  bend={
+                    Math.sign(i - liar) *
+                    (scale < 1 ? 36 * Math.abs(i - liar) - 10 : 50 * Math.abs(i - liar) - 30)
+                  }
+                  hue={HUES[plan]}
+                  label={progress > 0.5 ? WORDS[plan] : undefined}
+                  progress={progress}
+                  isDashed={trip !== undefined}
+                  width={3}
+                />
+              )
+            );
+          })}
         {computers.map((general, i) => {
           const { id, isTraitor, obeys } = general;
           const hue = isTraitor ? "bad" : obeys ? HUES[obeys] : "gray";
           return (
             <At key={id} x={(124 * i - 186) * scale}>
+              {hasEnvelopes &&
+                lieutenants
+                  .filter((to) => to !== general)
+                  .map(({ id: to }, k, { length }) => {
+                    const plan = draftOf(id, to);
+                    return (
+                      <At key={to} y={-62 * scale - (length - k - 0.5) * (scale < 1 ? 42 : 43)}>
+                        <Envelope
+                          {...{ to, plan }}
+                          from={id}
+                          topic={general === commander ? "order" : "report"}
+                          width={scale < 1 ? 56 : 96}
+                          height={38}
+                          // Only one computer can be faulty at a time.
+                          isLocked={liar >= 0 && liar !== i}
+                        >
+                          <Explained as="Envelope: a message to the computer with this face">
+                            <Face
+                              id={to}
+                              hasHorns={false}
+                              {...(scale < 1 ? { y: -9, size: 15 } : { x: -27, y: 4, size: 24 })}
+                            />
+                          </Explained>
+                          <Text
+                            {...(scale < 1 ? { y: 7, size: 13 } : { x: 15, y: 4, size: 16 })}
+                            text={WORDS[plan]}
+                            hue={HUES[plan]}
+                          />
+                        </Envelope>
+                      </At>
+                    );
+                  })}
               <At scale={scale}>
                 <Clickable subject={{ type: "node", id }} x={-52} y={-56} width={104} height={90}>
                   <rect
@@ -114,7 +151,7 @@ function Picture({
                     y={-4}
                     size={62}
                     hasHorns={isTraitor}
-                    mood={obeys ? "happy" : "neutral"}
+                    mood={outcome === "safe" ? "worried" : obeys ? "happy" : "neutral"}
                   />
                 </Clickable>
               </At>
@@ -142,13 +179,13 @@ function Picture({
         <Bubble
           x={0.9 * width}
           {...(scale < 1
-            ? { y: height / 2 + 84, side: "below" as const, shift: -14 }
-            : { y: height / 2 - 6, shift: 8 })}
+            ? { y: middle + 76, side: "below" as const, shift: -14 }
+            : { y: middle - 6, shift: 14 })}
           text="My coffee!"
           size={scale < 1 ? 13 : 17}
         />
       )}
-      {first && tally && !first.isTraitor && (
+      {!hasEnvelopes && first && tally && !first.isTraitor && (
         <Chip
           x={width / 2}
           y={scale < 1 ? 15 : 22}

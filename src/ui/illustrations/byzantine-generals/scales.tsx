@@ -1,47 +1,21 @@
 /** The last lieutenant’s reports fall onto the loyal lieutenants’ scales, which weigh their votes. */
-import type { Siege, Vote } from "../../../protocols/byzantine-generals/siege.ts";
+import type { Siege } from "../../../protocols/byzantine-generals/siege.ts";
 import {
   along,
   Arrow,
   At,
   Chip,
   Crown,
-  EDGE,
+  Explained,
   SCENERY,
   Scenery,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { Balance } from "./parts/Balance.tsx";
 import { HUES, Officer, Token as Order } from "./parts/Props.tsx";
 import { planIn } from "./parts/trips.ts";
-
-function Balance({ votes }: { readonly votes: readonly Vote[] }) {
-  const piles = (["retreat", "attack"] as const).map((plan) =>
-    votes.filter((vote) => vote.plan === plan),
-  );
-  const tilt = 9 * Math.sign(piles[1]!.length - piles[0]!.length);
-  return (
-    <>
-      <path d="M0 0 L13 24 H-13 Z" style={{ fill: SCENERY.stone, stroke: EDGE }} />
-      <At rotate={tilt}>
-        <rect
-          x={-38}
-          y={-5}
-          width={76}
-          height={6}
-          rx={3}
-          style={{ fill: SCENERY.wood, stroke: EDGE }}
-        />
-        {piles.map((pile, side) =>
-          pile.map(({ from, plan }, i) => (
-            <Order key={from} plan={plan} x={44 * side - 22} y={-16 - 22 * i} size={23} />
-          )),
-        )}
-      </At>
-    </>
-  );
-}
 
 function Picture({
   facts: { commander, lieutenants, about },
@@ -94,14 +68,25 @@ function Picture({
               <Order plan={planIn(letter)} x={x} y={y} size={(isWeighed ? 23 : 40) * scale} />
             )}
             {isWeighed && (
-              <At x={to[0]} y={0.68 * height} scale={scale}>
+              <At x={to[0]} y={0.67 * height} scale={scale}>
                 <Balance votes={votes} />
+              </At>
+            )}
+            {isWeighed && (
+              <At x={to[0] + 31 * scale} y={0.86 * height} scale={scale}>
+                <Explained as="Crowned vote: the order that this lieutenant got">
+                  <Order
+                    plan={votes.find((vote) => vote.from === commander.id)?.plan ?? null}
+                    size={19}
+                  />
+                  <Crown y={-12} size={13} />
+                </Explained>
               </At>
             )}
             <Officer
               id={id}
               x={to[0]}
-              y={0.84 * height}
+              y={0.85 * height}
               size={46 * scale}
               mood={obeys ? "worried" : "neutral"}
               hasHorns={false}

@@ -26,17 +26,7 @@ import {
 import { Decision } from "./parts/Decision.tsx";
 import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import {
-  City,
-  HUES,
-  Officer,
-  Seal,
-  SecondSeal,
-  Token,
-  Troops,
-  VERDICTS,
-  Village,
-} from "./parts/Props.tsx";
+import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 import { plannedVotes } from "./parts/reports.ts";
 import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
@@ -109,12 +99,10 @@ interface CourierProps extends Path {
   readonly message: Traveler;
   readonly layout: Layout;
   readonly hasLabel: boolean;
-  /** Whether a signed message also shows its sender's seal. */
-  readonly hasSecondSeal: boolean;
 }
 
 /** Draws a message as a token on an arrow. A signed one has a seal. */
-function Courier({ message, from, to, bend, gap, layout, hasLabel, hasSecondSeal }: CourierProps) {
+function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = planIn(message);
   const size = 0.8 * layout.cell;
@@ -143,15 +131,7 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel, hasSecondSeal
         >
           {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
           {/^(signed|forged)/.test(label) && (
-            <Seal
-              isBroken={label.startsWith("forged")}
-              x={0.72 * size}
-              y={hasSecondSeal ? -0.32 * size : 0}
-              size={(hasSecondSeal ? 0.72 : 0.85) * size}
-            />
-          )}
-          {hasSecondSeal && label.startsWith("signed") && (
-            <SecondSeal id={message.from} x={0.72 * size} y={0.36 * size} size={0.72 * size} />
+            <Seal isBroken={label.startsWith("forged")} x={0.72 * size} size={0.85 * size} />
           )}
           {hasLabel && (
             <Chip
@@ -392,6 +372,11 @@ function Picture(picture: PictureProps<Siege>) {
                   votes={isPlanning && choices ? plannedVotes(picture, choices, id) : votes}
                   room={2 * inset - (props < 1 ? 10 : 20)}
                   commander={commander.id}
+                  liars={
+                    viewer === null
+                      ? lieutenants.flatMap((one) => (one.isTraitor ? one.id : []))
+                      : []
+                  }
                   largest={layout.cell}
                   isSigned={facts.isSigned}
                 />
@@ -435,7 +420,6 @@ function Picture(picture: PictureProps<Siege>) {
             {...{ message, from, to, bend, layout }}
             gap={isOverhead ? 0.12 * person : gapOf(bend, layout)}
             hasLabel={posts === 2 && (isOrder ? labelsOrders : props === 1)}
-            hasSecondSeal={!isOrder && posts === FEW}
           />
         );
       })}

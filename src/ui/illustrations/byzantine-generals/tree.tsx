@@ -5,7 +5,6 @@ import {
   At,
   Chip,
   color,
-  Crown,
   EDGE,
   Explained,
   SCENERY,
@@ -19,8 +18,9 @@ import {
 import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
 import { tallyOf } from "./parts/Votes.tsx";
 
-const WIDE = { top: 50, step: 36, votes: 298, person: 74, size: 16 };
-const NARROW = { top: 48, step: 25, votes: 212, person: 50, size: 13 };
+/** `left` is the room for the rows' labels. */
+const WIDE = { left: 124, top: 50, step: 34, votes: 312, person: 70, size: 16 };
+const NARROW = { left: 68, top: 44, step: 24, votes: 226, person: 48, size: 13 };
 
 function Picture({
   facts: { id, order, branches, obeys, traitors },
@@ -28,7 +28,7 @@ function Picture({
   height,
   deciding,
 }: PictureProps<Reports>) {
-  const { top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
+  const { left, top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
   const { you } = useEnvironment();
   // The learner works out the first lieutenant's majority, and then all the others together.
   const isFirstCounted = branches.every(({ result }) => result);
@@ -41,20 +41,22 @@ function Picture({
   // In a role-play, the learner sees the traitors only once their lieutenant has decided.
   const exposed = you === null || (obeys && deciding === null) ? traitors : [];
   const isFooled = !traitors.includes(order.from) && obeys !== null && obeys !== order.plan;
-  const rowOf = (speaker: string) => branches.findIndex(({ about }) => about === speaker);
+  // The first row is what the lieutenant heard directly, and each other row is what one witness passed on.
+  const rows = [id, ...branches.map(({ about }) => about)];
+  const yOf = (row: number) => top + step * (row + 0.5);
   // The narration follows the commander's accomplice, or else the first loyal lieutenant.
   const featured = branches.find(
     ({ about }) => traitors.includes(about) === traitors.includes(order.from),
   );
-  const room = width / columns.length;
+  const room = (width - left - 6) / columns.length;
   const floor = height - person / 2 - 8;
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sand} />
       <rect
-        x={room / 2 - step}
+        x={left + room / 2 - step}
         y={votes - 0.75 * step}
-        width={width - room + 2 * step}
+        width={room * (columns.length - 1) + 2 * step}
         height={1.5 * step}
         rx={10}
         strokeWidth={1.6}
@@ -67,13 +69,35 @@ function Picture({
         isDashed={!obeys}
         width={3}
       />
+      {rows.map((witness, row) => (
+        <At key={witness} y={yOf(row)}>
+          <rect
+            x={4}
+            y={1 - step / 2}
+            width={width - 8}
+            height={step - 2}
+            rx={6}
+            opacity={0.5}
+            style={{ fill: SCENERY.paper }}
+          />
+          {width > 500 && (
+            <Face id={witness} hasHorns={exposed.includes(witness)} x={24} size={24} />
+          )}
+          <Text
+            x={width > 500 ? 44 : 9}
+            anchor="start"
+            text={row === 0 ? "directly" : `via ${witness}`}
+            hue={exposed.includes(witness) ? "bad" : undefined}
+            size={size}
+          />
+        </At>
+      ))}
       {columns.map(({ about, versions, result }, i) => {
-        const x = room * (i + 0.5);
-        const bottom = top + step * versions.length + 4;
+        const x = left + room * (i + 0.5);
+        const bottom = top + step * (i === 0 ? 1 : rows.length) + 3;
         const hue = result ? HUES[result] : "gray";
-        const hasFaces = i === 0 || you !== null || about === featured?.about;
-        const tokenX = hasFaces ? step / 2 : 0;
-        const half = tokenX + 0.62 * step;
+        const isFeatured = you === null && about === featured?.about;
+        const half = 0.7 * step;
         return (
           <g key={about}>
             <Text x={x} y={top / 2} text={i === 0 ? "The\norder" : `${about}\nsaid…`} size={size} />
@@ -83,41 +107,28 @@ function Picture({
               width={2 * half}
               height={bottom - top + 3}
               rx={8}
-              strokeWidth={1.6}
-              style={{ fill: SCENERY.paper, stroke: EDGE }}
+              strokeWidth={isFeatured ? 4 : 1.6}
+              style={{ fill: SCENERY.paper, stroke: isFeatured ? color("gray") : EDGE }}
             />
-            {versions.map(({ from, plan }) => {
+            {versions.map(({ from, plan }, k) => {
               const isMisquote =
                 exposed.includes(from) && !exposed.includes(about) && plan !== versions[0]!.plan;
               return (
-                <At key={from} x={x} y={top + step * (i === 0 ? 0.5 : rowOf(from) + 0.5)}>
+                <At key={from} x={x} y={yOf(k === 0 ? 0 : rows.indexOf(from))}>
                   {isMisquote && (
                     <Explained as="Misquote: a traitor changed what a loyal lieutenant said">
                       <rect
-                        x={tokenX - 1.58 * step}
-                        y={-0.52 * step}
-                        width={2.16 * step}
-                        height={1.04 * step}
+                        x={-0.9 * step}
+                        y={-0.48 * step}
+                        width={1.8 * step}
+                        height={0.96 * step}
                         rx={4}
-                        strokeWidth={1}
+                        strokeWidth={1.5}
                         style={{ fill: tint("bad", 0.3), stroke: color("bad") }}
                       />
                     </Explained>
                   )}
-                  {(hasFaces || isMisquote) && (
-                    <Explained as="Face: who passed on this version">
-                      <Face
-                        id={from}
-                        hasHorns={exposed.includes(from)}
-                        x={tokenX - step}
-                        size={0.66 * step}
-                      />
-                    </Explained>
-                  )}
-                  {i === 0 && <Crown x={-step / 2} y={-0.34 * step} size={0.42 * step} />}
-                  <At opacity={hasFaces || isMisquote ? 1 : 0.6}>
-                    <Token x={tokenX} plan={plan} size={0.84 * step} />
-                  </At>
+                  <Token plan={plan} size={0.84 * step} />
                 </At>
               );
             })}
@@ -142,10 +153,10 @@ function Picture({
         );
       })}
       <Text
-        x={room / 2 - step + 4}
-        y={votes + 0.75 * step + 14}
+        x={9}
+        y={votes}
         anchor="start"
-        text="Each column’s majority"
+        text={width > 500 ? "Each column’s\nmajority" : "Majority"}
         size={size}
       />
       <Officer

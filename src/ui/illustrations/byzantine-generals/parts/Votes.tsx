@@ -1,5 +1,5 @@
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { At, Crown, EDGE, Explained, Head, SCENERY } from "../../kit/index.ts";
+import { At, color, Crown, EDGE, Explained, Head, SCENERY } from "../../kit/index.ts";
 import { Seal, Token } from "./Props.tsx";
 
 interface VotesProps {
@@ -9,26 +9,23 @@ interface VotesProps {
   readonly largest: number;
   readonly isSigned: boolean;
   readonly commander: string;
+  /** The lieutenants that are known to be traitors. */
+  readonly liars: readonly string[];
 }
 
 const SMALLEST = 17;
 const LONGEST_ROW = 4;
-const SMALLEST_WITH_BADGE = 30;
 
 /**
  * Draws a lieutenant's board of votes, hanging from the origin. Each is under its source's face, if that fits. A
- * crowded board has two rows of votes instead, with each face on its vote's corner if there's room.
+ * crowded board has two rows of votes instead, with a ring around each one that came from a liar.
  */
-export function Votes({ votes, room, largest, isSigned, commander }: VotesProps) {
+export function Votes({ votes, room, largest, isSigned, commander, liars }: VotesProps) {
   const hasFaces = votes.length <= LONGEST_ROW && room / votes.length >= SMALLEST;
   const columns = hasFaces ? votes.length : Math.ceil(votes.length / 2);
   const cell = Math.min(largest, room / columns);
   const width = cell * columns;
-  const hasBadges = !hasFaces && cell >= SMALLEST_WITH_BADGE;
-  const face = hasFaces ? { x: 0, y: -0.82 * cell } : { x: -0.22 * cell, y: -0.2 * cell };
-  const token = hasBadges
-    ? { x: 0.16 * cell, y: 0.17 * cell, size: 0.6 * cell }
-    : { size: 0.9 * cell };
+  const size = (hasFaces ? 0.9 : 0.78) * cell;
   return (
     <g>
       <rect
@@ -45,25 +42,28 @@ export function Votes({ votes, room, largest, isSigned, commander }: VotesProps)
           x={cell * ((i % columns) + 0.5) - width / 2}
           y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
         >
-          {(hasFaces || hasBadges) && (
+          {hasFaces && (
             <Explained
               as="Face on a board: the source of the vote below it"
               forChild="Little face: who said it"
             >
-              <Head id={from} mood="neutral" {...face} size={(hasFaces ? 0.62 : 0.48) * cell} />
+              <Head id={from} mood="neutral" y={-0.82 * cell} size={0.62 * cell} />
             </Explained>
           )}
-          {(hasFaces || hasBadges) && from === commander && (
-            <Crown
-              x={face.x}
-              y={face.y - (hasFaces ? 0.3 : 0.22) * cell}
-              size={(hasFaces ? 0.42 : 0.32) * cell}
-            />
+          {hasFaces && from === commander && <Crown y={-1.12 * cell} size={0.42 * cell} />}
+          {!hasFaces && liars.includes(from) && (
+            <Explained as="Red ring: a traitor’s report" forChild="Red ring: what a fibber said">
+              <circle
+                r={0.48 * cell}
+                strokeWidth={0.08 * cell}
+                style={{ fill: "none", stroke: color("bad") }}
+              />
+            </Explained>
           )}
           <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
-            {isAssumed && <Token plan={null} {...token} />}
+            {isAssumed && <Token plan={null} size={size} />}
             <At opacity={isForged || isAssumed ? 0.4 : 1}>
-              <Token plan={plan} {...token} />
+              <Token plan={plan} size={size} />
             </At>
           </Explained>
           {isSigned && plan && (

@@ -3,18 +3,19 @@ import type { General, Siege } from "../../../../protocols/byzantine-generals/si
 import type { PictureProps } from "../../kit/index.ts";
 import { planIn } from "./trips.ts";
 
-/** Returns the order and the accomplice's report that a lieutenant will get under the learner's plan. */
+/** Returns the votes that a lieutenant will count under the learner's plan. */
 export function plannedVotes(
   { facts: { commander, lieutenants }, messages }: PictureProps<Siege>,
   plan: readonly number[],
   id: string,
 ): General["votes"] {
-  const accomplice = lieutenants.find(({ isTraitor }) => isTraitor);
-  const [order, own] = [accomplice?.id, id].map((receiver) =>
-    messages.find(({ from, to }) => from === commander.id && to === receiver),
-  );
-  if (!order || !own) return [];
-  const truth = planIn(order);
+  const orderTo = (receiver: string | undefined) => {
+    const order = messages.find(({ from, to }) => from === commander.id && to === receiver);
+    return order ? planIn(order) : null;
+  };
+  const accomplice = lieutenants.find(({ isTraitor }) => isTraitor)?.id;
+  const truth = orderTo(accomplice);
+  if (!truth) return [];
   // These match the third question in final-challenge.md: Reversed, Split, Scare Eli, and Lure Eli.
   const reports = [
     truth === "attack" ? "retreat" : "attack",
@@ -22,8 +23,8 @@ export function plannedVotes(
     id === "g5" ? "retreat" : truth,
     id === "g5" ? "attack" : truth,
   ] as const;
-  return [
-    { from: commander.id, plan: planIn(own) },
-    { from: order.to, plan: reports[plan[2]!]! },
-  ];
+  return lieutenants.map(({ id: from }) => ({
+    from: from === id ? commander.id : from,
+    plan: from === accomplice ? reports[plan[2]!]! : orderTo(from),
+  }));
 }
