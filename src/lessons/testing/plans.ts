@@ -88,8 +88,8 @@ export function describeTrials(challenge: FinalChallenge, trials: readonly Trial
       const plans = failuresIn(trials, round)
         .filter(({ results }) => results[round]!.hint === hint)
         .map((trial) => `  ${name(trial)}: ${failedChecks(trial.results[round]!)}`);
-      const text = hints[hint ?? -1]?.text.replaceAll(/<[^>]+>/g, "") ?? "(no hint)";
-      return plans.length === 0 ? [] : ["", `${title}: ${text}`, ...plans];
+      const heading = hintHeading(title, hints[hint ?? -1]?.text ?? "(no hint)");
+      return plans.length === 0 ? [] : ["", heading, ...plans];
     }),
   );
   const header = questions.map(({ label }) => label).join(" | ");
@@ -142,4 +142,9 @@ export function findFlaws(challenge: FinalChallenge, trials: readonly Trial[]): 
       require(given.has(hint), `No plan gets hint ${hint + 1} of “${title}.”`);
   }
   return flaws;
+}
+
+/** Returns the line that `describeTrials` puts above the plans that get a hint, given the round's title and the hint's HTML. */
+export function hintHeading(title: string, hint: string): string {
+  return `${title}: ${hint.replaceAll(/<[^>]+>/g, "")}`;
 }
