@@ -362,7 +362,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Add a fan’s read",
     ["When the fan reads", "early"],
   ],
-  "saga/pending": ["3.5", "Sold out", "Ask again"],
+  "saga/pending": ["3.3", "Sold out", "Ask again"],
   "saga/pivot": ["4.2", ["Hotel", "T1"], ["Visa", "T2"], ["Cruise", "T3"]],
   "saga/wiring": [
     "8.2",

@@ -68,11 +68,18 @@ function Future({ answer, aliceGoes, width, height }: FutureProps) {
       />
       {ending && (
         <>
+          <Chip
+            x={width / 2}
+            y={3.2 * size}
+            text={aliceGoes ? "pending → booked" : "pending → free"}
+            hue="warning"
+            size={size}
+          />
           <Mark
             kind={ending.isFair ? "check" : "cross"}
             x={width / 2}
-            y={3.6 * size}
-            size={1.8 * size}
+            y={5.2 * size}
+            size={1.6 * size}
           />
           <Chip x={width / 2} y={ground + 1.3 * size} text={ending.result} hue={hue} size={size} />
         </>

@@ -49,7 +49,7 @@ function Card({
       <Panel x={-44} y={-60} width={88} height={124} hue={hue} />
       <Emblem name={emblem} y={-30} size={50} />
       <Text y={8} text={name} size={16} weight={800} />
-      <Text y={30} text={canRefuse ? "may say no" : "always yes"} size={13} weight={500} />
+      <Text y={30} text={canRefuse ? "may refuse" : "can’t refuse"} size={13} weight={500} />
       <Text
         y={48}
         text={regret ? "no undo" : "refundable"}

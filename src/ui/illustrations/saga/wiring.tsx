@@ -19,10 +19,10 @@ import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Booking } from "./parts/Bookings.tsx";
 import { PARTIES, reactionTo, rippleOf, type Service, type Wiring } from "./parts/ripple.ts";
-import { Land, Sign } from "./parts/Scenery.tsx";
+import { Land } from "./parts/Scenery.tsx";
 
-/** Each row holds one service's event. */
-const ROWS: readonly Service[] = ["car", "hotel", "flight"];
+/** Each row holds one service's event. Their order doesn't give away the solution. */
+const ROWS: readonly Service[] = ["flight", "car", "hotel"];
 const EVENTS = { flight: "Flight canceled", hotel: "Hotel canceled", car: "Car refused" };
 const NAMES = ["Alice", "Flight", "Hotel", "Car"];
 
@@ -68,10 +68,10 @@ function Picture({ width, height }: PictureProps<null>) {
               isSoldOut={id === "car"}
             />
           )}
-          {id === "car" && <Sign y={-22 * scale} text="sold out" hue="bad" size={size} />}
+          {id === "car" && <Chip y={-0.5 * size} text="sold out" hue="bad" size={size} />}
           <Text y={14} text={id} size={size} />
           {id !== "c1" && id !== "car" && chain.includes(id) && (
-            <Sign y={-22 * scale} text="refunded" hue="blue" size={size} />
+            <Chip y={-0.5 * size} text="refunded" hue="blue" size={size} />
           )}
         </At>
       ))}

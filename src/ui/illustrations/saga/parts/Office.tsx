@@ -68,7 +68,11 @@ export function Traveler({ side, ...props }: Props) {
         width={person}
         height={person + 20}
       >
-        <Person id={id} size={person} mood={isKnown ? remark?.mood : "neutral"} />
+        <Person
+          id={id}
+          size={person}
+          mood={isKnown ? remark?.mood : props.deciding === agent.id ? "worried" : "neutral"}
+        />
         {isLeaving && <Sunglasses size={person} />}
         {!isTiny && <Text y={person / 2 + 11} text={isPaused ? "paused" : id} />}
       </NodeArea>

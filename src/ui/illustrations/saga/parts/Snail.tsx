@@ -1,7 +1,7 @@
 import { along, Chip, Emblem, Handle, Text, useEnvironment, type Point } from "../../kit/index.ts";
 
 /** The service that each option of the first question in final-challenge.md slows down. */
-export const SLOWED = ["car", "hotel", "flight"];
+export const SLOWED = ["flight", "hotel", "car"];
 
 interface SnailProps {
   readonly from: Point;

@@ -58,7 +58,7 @@ export function Service({ index, ...props }: Props) {
   const isWrong = guests.length > 1 || isLeftOver;
   // The road already shows each step's outcome, so a record appears above it only when it matters.
   const isRedundant = hasRoad && !isWrong && !note && you !== id;
-  const shown = lab || isRedundant ? [] : records.slice(column < 220 ? -1 : -2);
+  const shown = lab || isRedundant ? [] : records.slice(column < 220 && !isContest ? -1 : -2);
   // The flight's bubble stands over its wires, so it waits until they're clear.
   const hasTurnedAway =
     index === 0 && isContest && !isBusy(props.messages, id) && records.includes("B1 refused");
@@ -136,8 +136,8 @@ export function Service({ index, ...props }: Props) {
               }
             >
               <Chip
-                x={112 * (i - (shown.length - 1) / 2)}
-                y={33}
+                x={isContest ? 0 : 112 * (i - (shown.length - 1) / 2)}
+                y={isContest ? 33 + 25 * i : 33}
                 text={
                   isDuplicated
                     ? `${guests.length} booked`

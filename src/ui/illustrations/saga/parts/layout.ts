@@ -18,7 +18,7 @@ export function layoutOf({
   const edge = isNarrow ? 30 : 60;
   const scale = Math.min(column / 175, isFull ? 1.15 : isNarrow ? 0.62 : 0.95);
   const isContest = isPair && !isLab;
-  const margin = isFull ? (isNarrow ? 99 : 106) - (isContest ? 40 : 0) : isNarrow ? 47 : 50;
+  const margin = isFull ? (isNarrow ? 99 : 106) - (isContest ? 24 : 0) : isNarrow ? 47 : 50;
   const ground = height - margin;
   const desk = isNarrow ? (isPair ? 126 : 172) : isPair ? 266 : 360;
   return {
