@@ -225,7 +225,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   "load-balancing/standby": ["10.2", ["Who has IP 1", "Standby"]],
   "load-balancing/visit": ["9.2", ["Where the cart is kept", "Shared"]],
   "lock-lease/checks": ["4.5", ["Where Alice freezes", "after step 5"]],
-  "message-queue/door": ["4.4", "Remove Time", "Add Buyer", "Add Order"],
+  "message-queue/door": ["4.4", "Remove Time sent", "Add Buyer", "Add Order"],
   "message-queue/order": ["2.5", "Move Ann’s send job", "Move Ben’s fix job", "Move Cal’s fix job"],
   "microservices/breaker": [
     "2.3",

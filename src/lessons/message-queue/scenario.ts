@@ -23,7 +23,13 @@ import {
   producerNode,
   type ProducerConfig,
 } from "../../protocols/message-queue/producer.ts";
-import { directCall, door, jobOrder, pressure } from "../../protocols/message-queue/pressure.ts";
+import {
+  directCall,
+  door,
+  jobOrder,
+  ledger,
+  pressure,
+} from "../../protocols/message-queue/pressure.ts";
 import { jobsAccepted } from "../../protocols/message-queue/progress.ts";
 import type { BrokerConfig } from "../../protocols/message-queue/state.ts";
 import { queueRenderers } from "../../protocols/message-queue/view.ts";
@@ -149,6 +155,7 @@ export const scenario = lesson({
     timeline("race", 1_400 * MILLISECOND),
     timeline("deliveries", 4_300 * MILLISECOND),
     door,
+    ledger,
     pressure,
     directCall,
     jobOrder,

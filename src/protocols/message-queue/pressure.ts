@@ -67,6 +67,11 @@ export const jobOrder = fixedPicture("job-order", {
   title: "Fix the address, then send the ticket",
 });
 
+export const ledger = fixedPicture("ledger", {
+  name: "message-queue/ledger",
+  title: "Charge Ann exactly once",
+});
+
 export const door = fixedPicture("door", {
   name: "message-queue/door",
   title: "The door accepts each code once",

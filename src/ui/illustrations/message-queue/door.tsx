@@ -104,7 +104,7 @@ function verdictOf(arrivals: readonly Arrival[]): string {
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [chosen, setChosen] = useState<readonly Field[]>(["Time"]);
+  const [chosen, setChosen] = useState<readonly Field[]>(["Time sent"]);
   const isWide = width > 500;
   const { hall, street, font, person, zoom, button } = isWide ? WIDE : NARROW;
   const arrivals = arrivalsOf(chosen);

@@ -69,15 +69,13 @@ function Slot({ size, isFull }: { readonly size: number; readonly isFull: boolea
   );
 }
 
-/** Draws a face for each of the latest rejections, leftward from the origin. */
+/** Draws the number of rejections and a worried face, leftward from the origin. */
 function TurnedAway({ count, size }: { readonly count: number; readonly size: number }) {
   if (count === 0) return null;
   return (
     <>
       <Text anchor="end" text={`“Try later” × ${count}`} hue="warning" size={size} />
-      {Array.from({ length: Math.min(count, size > 13 ? 6 : 3) }, (_, i) => (
-        <Head key={i} look={i + 2} x={-size * (9 + 2.1 * i)} size={1.3 * size} mood="worried" />
-      ))}
+      <Head look={2} x={-9 * size} size={1.3 * size} mood="worried" />
     </>
   );
 }

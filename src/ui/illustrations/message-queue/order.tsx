@@ -155,7 +155,7 @@ function Picture({ width, height }: PictureProps<null>) {
                   style={{ fill: tint(hueOf(fan), 0.3), stroke: color(hueOf(fan)) }}
                 />
                 <Emblem
-                  name={task === "fix" ? "house" : "ticket"}
+                  name={task === "fix" ? "e-mail" : "ticket"}
                   y={0.24 * tall}
                   size={0.38 * tall}
                 />

@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { arrivalsOf, FIELDS, isFair, type Field } from "./codes.ts";
 
 test.each<[Field[], string[]]>([
-  [["Time"], []],
+  [["Time sent"], []],
   [["Buyer"], ["Friend", "Dad"]],
   [["Order"], ["Friend", "Ben"]],
-  [["Buyer", "Order", "Time"], []],
+  [["Buyer", "Order", "Time sent"], []],
 ])("a code made of %j leaves %j outside", (fields, outside) => {
   const refused = arrivalsOf(fields).filter(({ isInside }) => !isInside);
   expect(refused.map(({ name }) => name)).toEqual(outside);

@@ -1,14 +1,14 @@
 /** Who gets past a door that accepts each ticket code once, depending on what the code is made of. */
 
-export const FIELDS = ["Buyer", "Order", "Time"] as const;
+export const FIELDS = ["Buyer", "Order", "Time sent"] as const;
 export type Field = (typeof FIELDS)[number];
 
 /** The ticket holders, in the order that they reach the door. The friend's ticket is from a repeat of Ann's job. */
 const HOLDERS = [
-  { name: "Ann", seat: 0, Buyer: "Ann", Order: "#1", Time: "7:01" },
-  { name: "Friend", seat: 0, Buyer: "Ann", Order: "#1", Time: "7:02" },
-  { name: "Dad", seat: 1, Buyer: "Ann", Order: "#2", Time: "7:05" },
-  { name: "Ben", seat: 2, Buyer: "Ben", Order: "#1", Time: "7:08" },
+  { name: "Ann", seat: 0, Buyer: "Ann", Order: "#1", "Time sent": "7:01" },
+  { name: "Friend", seat: 0, Buyer: "Ann", Order: "#1", "Time sent": "7:02" },
+  { name: "Dad", seat: 1, Buyer: "Ann", Order: "#2", "Time sent": "7:05" },
+  { name: "Ben", seat: 2, Buyer: "Ben", Order: "#1", "Time sent": "7:08" },
 ] as const;
 
 export interface Arrival {
