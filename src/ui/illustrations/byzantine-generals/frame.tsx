@@ -70,7 +70,14 @@ function World({ facts: { commander, lieutenants, witness }, votes, isReal }: Wo
       })}
       <Text y={216} text={`What ${lieutenants[witness]!.id} hears`} />
       <At y={232}>
-        <Votes votes={votes} room={120} largest={42} isSigned={false} commander={commander.id} />
+        <Votes
+          votes={votes}
+          room={120}
+          largest={42}
+          isSigned={false}
+          commander={commander.id}
+          liars={[]}
+        />
       </At>
     </>
   );
