@@ -51,6 +51,8 @@ async function planInPicture(page: Page, { questions, rounds }: FinalChallenge):
       seen.add(await chosen());
       await dragWithMouse(page, ends[1]!, ends[0]!);
       await page.mouse.up();
+      // Wait for the drag's effect, which can lag on a busy machine.
+      await expect.poll(chosen, `“${label}” after a drag`).not.toBe([...seen][0]);
       seen.add(await chosen());
     } else
       for (const part of [parts.first(), parts.last()]) {
