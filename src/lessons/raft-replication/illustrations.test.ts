@@ -37,7 +37,7 @@ test("a repair carries every entry after the last match", () => {
 test("Figure 8 has four leaders and runs without the commit rule", () => {
   const { leaders, ruleOff } = factsAt("6-an-old-entry", 7.59);
   expect(leaders.map(({ id }) => id)).toEqual(["n1", "n5", "n1", "n5"]);
-  expect(ruleOff).toBe("Broken Raft: old entries count");
+  expect(ruleOff).toBe("Broken Raft: any majority commits");
 });
 
 test("steady reads and writes of two keys mislead no one", () => {

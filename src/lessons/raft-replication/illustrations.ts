@@ -66,7 +66,7 @@ const TRACKS = 5;
 
 const RULES = {
   "log-up-to-date-vote": "Broken Raft: any log can win",
-  "commit-own-term-only": "Broken Raft: old entries count",
+  "commit-own-term-only": "Broken Raft: any majority commits",
   "empty-entry": "No-ops are off",
 };
 
