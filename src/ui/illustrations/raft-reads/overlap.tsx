@@ -75,7 +75,7 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
         text={
           fan === null
             ? "1. Drag Bob’s read so that\neither answer is allowed."
-            : "2. Drag the fan’s read to rule out\nRome for Bob during the write."
+            : "2. Drag both reads to rule out\nRome for Bob during the write."
         }
         hue={isSolved ? "good" : "ink"}
         size={15}
