@@ -89,7 +89,7 @@ function Club({ facts: { kind, climbers, subject }, width, height }: PictureProp
             </At>
             <Chip
               y={size / 2 + 8}
-              text={knows && width > 500 ? `${id} ${hasFallen ? "knows" : "heard"}` : id}
+              text={knows && width > 500 ? `${id} ${hasFallen ? "suspects" : "heard"}` : id}
               hue={isDown ? "bad" : knows ? hue : "gray"}
               look={knows ? "solid" : "soft"}
               size={13}
@@ -115,7 +115,7 @@ function Club({ facts: { kind, climbers, subject }, width, height }: PictureProp
         text={
           round === 0
             ? opening
-            : `Round ${round}: ${informed.length} of ${others} informed.\n${detail}`
+            : `Round ${round}: ${informed.length} of ${others} ${hasFallen ? `suspect ${subject}` : "informed"}.\n${detail}`
         }
         size={font}
       />

@@ -141,7 +141,10 @@ function verdictOn(timeout: number, gap: number): { verdict: string; hue: Hue } 
       verdict: `Safe, but a real rescue would come\n${timeout - gap} s later than it has to.`,
       hue: "warning",
     };
-  return { verdict: "Just right!\ntimeout = interval + longest delay", hue: "good" };
+  return {
+    verdict: "Just right! Timeout = interval +\nlongest delay − shortest delay",
+    hue: "good",
+  };
 }
 
 function tauntAt(timeout: number): string {
