@@ -84,9 +84,10 @@ test("hiding one payment misses the goal only in the round that asks for two", (
 test.each([
   ["audit-by-a", "p", { p: 1, q: 1.6, r: 1.4 }],
   ["audit-by-b", "q", { p: 1.6, q: 1, r: 1.8 }],
-  ["audit-by-c", "r", { p: 1.4, q: 1.8, r: 1 }],
+  ["audit-by-c", "r", { p: 1, q: 1.4, r: 0.6 }],
 ])("%s predicts the cut that the run makes", (id, initiator, seconds) => {
-  const script = `set workload off; latency p-q 600ms; latency p-r 400ms; latency q-r 800ms; at 1s fire ${initiator} nextSnapshot`;
+  const start = Math.min(...Object.values(seconds));
+  const script = `set workload off; latency p-q 600ms; latency p-r 400ms; latency q-r 800ms; at ${start}s fire ${initiator} nextSnapshot`;
   const photos = Object.entries(seconds).map(([node, at]) => ({ node, at: Math.round(at * 1e6) }));
   expect(figureOf(play(scenario, script, 0.4), id)).toHaveProperty(
     "facts.photoTimes",

@@ -153,13 +153,10 @@ export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, wor
 export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 
-/** When every audit of the final challenge starts. */
-const AUDIT_START = SECOND;
-
 /** Returns when each bank's first marker arrives, by the fastest route from the initiator. */
-function photoTimesOf(banks: readonly Branch[], initiator: NodeId): number[] {
+function photoTimesOf(banks: readonly Branch[], initiator: NodeId, start: number): number[] {
   const timeOf = (id: NodeId, hops: number): number => {
-    if (id === initiator) return AUDIT_START;
+    if (id === initiator) return start;
     if (hops === 0) return Infinity;
     const { inlets } = banks.find((bank) => bank.id === id)!;
     return Math.min(...inlets.map(({ from, delay }) => timeOf(from, hops - 1) + delay));
@@ -168,7 +165,7 @@ function photoTimesOf(banks: readonly Branch[], initiator: NodeId): number[] {
 }
 
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
-const hidingMetric = (id: string, initiator: NodeId, goal: number) =>
+const hidingMetric = (id: string, initiator: NodeId, start: number, goal: number) =>
   diagramMetric(id, (draw, world) => {
     const { isComplete } = recordedTotal(world, latestNumber(world));
     const picture = pictureOf(draw, world, isComplete ? "close-up" : "town");
@@ -177,13 +174,13 @@ const hidingMetric = (id: string, initiator: NodeId, goal: number) =>
     const hidden = money - (total ?? money);
     const facts = {
       ...picture.facts,
-      photoTimes: photoTimesOf(picture.facts.banks, initiator),
+      photoTimes: photoTimesOf(picture.facts.banks, initiator, start),
       ...(hidden > 0 && hidden < goal && { missedGoal: goal }),
     };
     return { ...picture, title: "Which payments miss the photos?", facts };
   });
 export const audits = [
-  hidingMetric("audit-by-a", "p", 20),
-  hidingMetric("audit-by-b", "q", 10),
-  hidingMetric("audit-by-c", "r", 10),
+  hidingMetric("audit-by-a", "p", SECOND, 20),
+  hidingMetric("audit-by-b", "q", SECOND, 10),
+  hidingMetric("audit-by-c", "r", 0.6 * SECOND, 10),
 ];

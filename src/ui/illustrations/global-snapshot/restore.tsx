@@ -72,8 +72,20 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
     [shelf[0], shelf[1] + (isNarrow ? 48 : 64)],
     ...pipes.map(({ from, to }) => along(from, to, 0.35)),
   ];
+  const handles: readonly Point[] = [
+    [places[0]![0] + radius + 14, places[0]![1]],
+    ...pipes.map(({ from, to }) =>
+      along(from, to, 0.35 + (radius + 14) / Math.hypot(to[0] - from[0], to[1] - from[1])),
+    ),
+  ];
   function moveCoins([x, y]: Point): void {
-    const distances = places.map((place) => Math.hypot(place[0] - x, place[1] - y));
+    const distanceTo = (point: Point) => Math.hypot(point[0] - x, point[1] - y);
+    const distances = [
+      distanceTo(places[0]!),
+      ...pipes.map(({ from, to }) =>
+        Math.min(...Array.from({ length: 21 }, (_, i) => distanceTo(along(from, to, i / 20)))),
+      ),
+    ];
     void dial.set(distances.indexOf(Math.min(...distances)));
   }
   const balances = banks.map(({ id, balance, saved }) =>
@@ -163,12 +175,19 @@ function Picture({ facts: { banks, payment, money }, width, height }: PicturePro
           <Text y={0.5 * size + 9} text={text} size={isNarrow ? 13 : 16} hue={hue} />
         </g>
       </At>
+      <Thumb dial={dial} at={(i) => handles[i]!} isBare />
       <Grab onMove={({ at }) => moveCoins(at)} onEnd={(last) => moveCoins(last?.at ?? places[0]!)}>
+        {/* This takes over the handle's drags, because a handle snaps to points and not to whole pipes. */}
+        <circle
+          cx={handles[dial.value]![0]}
+          cy={handles[dial.value]![1]}
+          r={24}
+          fill="transparent"
+        />
         <At x={places[dial.value]![0]} y={places[dial.value]![1]}>
           <Coin text={String(payment.coins)} radius={radius + 2} />
         </At>
       </Grab>
-      <Thumb dial={dial} at={(i) => [places[i]![0] + 24, places[i]![1] - 15]} isBare />
       <Cheer when={hue === "good"} />
     </>
   );

@@ -319,7 +319,10 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         const [x, y] = pointOf(event);
         const track = trackOf(event.node);
         // Markers come and go above and below a middle timeline, so its recording's label sits on the line.
-        const isOnLine = hasMarkers && track > 0 && track < processes.length - 1;
+        const isMiddle = track > 0 && track < processes.length - 1;
+        const isOnLine = hasMarkers && isMiddle;
+        // The final challenge's payments cross below and to the left of the middle photo.
+        const isAside = isChallenge && isMiddle;
         const labelX = labelXs.get(event);
         return (
           event.mark && (
@@ -332,8 +335,8 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               />
               {!hasLabels || labelX === undefined ? null : event.cut ? (
                 <Chip
-                  x={isOnLine ? x - 48 : labelX}
-                  y={isOnLine ? y : y + (track > 0 ? 1 : -1) * (height > 150 ? 17 : 13)}
+                  x={isOnLine ? x - 48 : labelX + (isAside ? 42 : 0)}
+                  y={isOnLine ? y : y + (track > 0 && !isAside ? 1 : -1) * (height > 150 ? 17 : 13)}
                   text={event.mark.replace("records", "had")}
                   size={13}
                   hue="purple"

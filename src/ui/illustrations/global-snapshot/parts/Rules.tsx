@@ -17,9 +17,8 @@ export function Rules({ facts: { diagram }, width, time }: PictureProps<Town>) {
   }
   const { events, messages } = diagram;
   const isFirst = events.some(({ cut, at }) => cut && time - at < GLOW);
-  const isLater = messages.some(
-    ({ control, receipt, arrives }) =>
-      control && receipt !== null && !events[receipt]!.cut && time - arrives < GLOW,
+  const hasArrived = messages.some(
+    ({ control, receipt, arrives }) => control && receipt !== null && time - arrives < GLOW,
   );
   const size = isNarrow ? 13 : 16;
   return (
@@ -29,8 +28,8 @@ export function Rules({ facts: { diagram }, width, time }: PictureProps<Town>) {
         y={isNarrow ? 218 : 170}
         text={
           isNarrow
-            ? "First marker: photo,\nmarkers, record"
-            : "Start or first marker:\ntake a photo, send markers,\nrecord the other pipes"
+            ? "1. Photo, markers,\nthen record pipes"
+            : "1. Start or first marker in:\ntake a photo, send markers,\nrecord incoming pipes"
         }
         hue="purple"
         look={isFirst ? "solid" : "soft"}
@@ -39,9 +38,9 @@ export function Rules({ facts: { diagram }, width, time }: PictureProps<Town>) {
       <Chip
         x={x}
         y={isNarrow ? 259 : 231}
-        text={"Later marker:\nend its recording"}
+        text={"2. Marker in? Stop\nrecording its pipe"}
         hue="purple"
-        look={isLater ? "solid" : "soft"}
+        look={hasArrived ? "solid" : "soft"}
         size={size}
       />
     </>
