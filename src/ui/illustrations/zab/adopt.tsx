@@ -4,7 +4,9 @@ import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
   At,
+  Chip,
   ExampleTag,
+  Mark,
   SCENERY,
   Scenery,
   Text,
@@ -22,7 +24,7 @@ const NARROW = { row: [230, 84], top: 96, booth: [108, 132], size: 14, button: 1
 /** What each round says before the choice, and after adopting each of its histories. */
 const LINES = [
   {
-    task: "Crash 1 of 3: Three tickets are out.",
+    task: "Crash 1 of 3: Three tickets are out.\nD and E had all three sales.",
     replies: [
       "No. A missed two sales,\nso those seats get sold again.",
       "Right. All three synced in epoch 1,\nso the longest history wins.",
@@ -84,6 +86,15 @@ function Picture({ width, height }: PictureProps<null>) {
           height={row[1]}
           isSecret={round > 0 && adopted === null}
         />
+      </At>
+      <At x={(3 * width + row[0]) / 4} y={row[1] / 2}>
+        {["D", "E"].map((name, i) => (
+          <At key={name} y={(i - 1) * 1.9 * size}>
+            <Chip x={-0.7 * size} text={name} hue="gray" size={size} />
+            <Mark kind="cross" x={size} size={size} />
+          </At>
+        ))}
+        <Text y={1.7 * size} text="crashed" size={size} />
       </At>
       {takeover.histories.map(({ id, promised, synchronized, sales }, i) => (
         <At
@@ -154,6 +165,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "A puzzle: pick the history that a new leader should adopt. In the first crash, all three servers synced in epoch 1. A has one sale, B has three, and C has two. In the second, A synced in epoch 1 and has three sales. B and C synced in epoch 2, and have one and two. In the third, A synced in epoch 3 and has two sales. B and C joined epoch 4, but B synced in epoch 2 and has three sales, and C synced in epoch 1 and has two.",
+    "A puzzle: pick the history that a new leader should adopt. Servers D and E are down. In the first crash, all three servers synced in epoch 1. A has one sale, B has three, and C has two. In the second, A synced in epoch 1 and has three sales. B and C synced in epoch 2, and have one and two. In the third, A synced in epoch 3 and has two sales. B and C joined epoch 4, but B synced in epoch 2 and has three sales, and C synced in epoch 1 and has two.",
   Picture,
 } satisfies Drawing<null>;
