@@ -13,7 +13,17 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
-import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+import {
+  City,
+  HUES,
+  Officer,
+  Seal,
+  SecondSeal,
+  Token,
+  Troops,
+  VERDICTS,
+  Village,
+} from "./parts/Props.tsx";
 import { inFlight, planIn } from "./parts/trips.ts";
 
 /** `spread` is the distance between the generals, and `props` is the scenery's scale. */
@@ -103,6 +113,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
                   y={0.5 * token}
                   size={0.75 * token}
                 />
+              )}
+              {isSigned && from !== commander.id && (
+                <SecondSeal id={from} x={-0.4 * token} y={0.5 * token} size={0.65 * token} />
               )}
               <Chip
                 y={-0.5 * token - 14}

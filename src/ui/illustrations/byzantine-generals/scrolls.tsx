@@ -42,7 +42,7 @@ function Picture(picture: PictureProps<Scrolls>) {
   const orders = ordersIn(picture);
   const generals = [...lieutenants, commander];
   const length = line * 4 + 12;
-  const seal = 0.68 * line;
+  const seal = (isWide ? 0.68 : 0.56) * line;
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
@@ -88,7 +88,7 @@ function Picture(picture: PictureProps<Scrolls>) {
                 {Array.from({ length: round + 1 }, (_, k) => {
                   const signer = order.signers[k];
                   return (
-                    <At key={k} x={-half + (isWide ? 28 : 15)} y={line * (1.7 + 0.9 * k)}>
+                    <At key={k} x={-half + (isWide ? 28 : 17)} y={line * (1.7 + 0.9 * k)}>
                       {!signer ? (
                         <circle
                           r={seal / 2}
@@ -131,6 +131,7 @@ function Picture(picture: PictureProps<Scrolls>) {
             mood={!outcome ? "neutral" : isTraitor === (outcome === "split") ? "happy" : "sad"}
           />
           {id === commander.id && <Crown y={-0.56 * person} size={0.36 * person} />}
+          {obeys && !isWide && <Text y={-person / 2 - 9} text={id} size={13} />}
           <Chip
             y={person / 2 + 6}
             text={obeys ? `${isWide ? `${id} ` : ""}${obeys}s` : id}

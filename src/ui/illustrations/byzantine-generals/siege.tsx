@@ -26,7 +26,17 @@ import {
 import { Decision } from "./parts/Decision.tsx";
 import { Heard } from "./parts/Heard.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
+import {
+  City,
+  HUES,
+  Officer,
+  Seal,
+  SecondSeal,
+  Token,
+  Troops,
+  VERDICTS,
+  Village,
+} from "./parts/Props.tsx";
 import { plannedVotes } from "./parts/reports.ts";
 import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
@@ -101,7 +111,7 @@ interface CourierProps extends Path {
   readonly hasLabel: boolean;
 }
 
-/** Draws a message as a token on an arrow. A signed one has a seal. */
+/** Draws a message as a token on an arrow. A signed one has a seal, and a second one once it's forwarded. */
 function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
   const { id, label, fate, progress } = message;
   const plan = planIn(message);
@@ -132,6 +142,9 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProp
           {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
           {/^(signed|forged)/.test(label) && (
             <Seal isBroken={label.startsWith("forged")} x={0.72 * size} size={0.85 * size} />
+          )}
+          {/^(signed|forged)/.test(label) && bend !== 0 && (
+            <SecondSeal id={message.from} x={-0.72 * size} size={0.75 * size} />
           )}
           {hasLabel && (
             <Chip
@@ -400,6 +413,7 @@ function Picture(picture: PictureProps<Siege>) {
                   gap={gapOf(bend, layout)}
                   size={0.8 * layout.cell}
                   isSigned={facts.isSigned}
+                  commander={commander.id}
                 />
               );
             }),

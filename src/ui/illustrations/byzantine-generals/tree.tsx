@@ -20,7 +20,7 @@ import { tallyOf } from "./parts/Votes.tsx";
 
 /** `left` is the room for the rows' labels. */
 const WIDE = { left: 124, top: 50, step: 34, votes: 312, person: 70, size: 16 };
-const NARROW = { left: 68, top: 44, step: 24, votes: 226, person: 48, size: 13 };
+const NARROW = { left: 68, top: 44, step: 24, votes: 233, person: 48, size: 13 };
 
 function Picture({
   facts: { id, order, branches, obeys, traitors },
@@ -139,11 +139,11 @@ function Picture({
               isDashed={!result}
             />
             <Token x={x} y={votes} plan={result} size={1.2 * step} />
-            {result && i > 0 && width > 500 && (
+            {result && i > 0 && (
               <Text
-                x={x + 12}
-                y={bottom + 15}
-                anchor="start"
+                x={width > 500 ? x + 12 : x - 8}
+                y={bottom + (width > 500 ? 15 : 12)}
+                anchor={width > 500 ? "start" : "end"}
                 text={tallyOf(versions).count}
                 hue={hue}
                 size={size}

@@ -141,7 +141,10 @@ export function Seal({ isBroken, size, ...place }: Placed & { readonly isBroken:
 /** Draws the seal that a lieutenant adds before forwarding an order. */
 export function SecondSeal({ id, size, ...place }: Placed & { readonly id: string }) {
   return (
-    <Explained as="Second seal: the lieutenant who forwarded this order">
+    <Explained
+      as="Second seal: the lieutenant who forwarded this order"
+      forChild="Face stamp: the friend who passed the note along"
+    >
       <At {...place} scale={size / 24}>
         <circle r={12} style={{ fill: SCENERY.sun, stroke: EDGE }} />
         <Head id={id} size={16} mood="neutral" />
