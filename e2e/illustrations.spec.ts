@@ -173,6 +173,32 @@ test.describe("without the service worker", () => {
     await expect(page.locator("#stage").getByText("Loading…")).toBeVisible();
   });
 
+  test("the previous picture is veiled while the next scene's run is slow to open", async ({
+    page,
+  }) => {
+    const loading = page.locator("#stage").getByText("Loading…");
+    await page.emulateMedia({ reducedMotion: "reduce" });
+    await page.goto("./#/caching?scene=1.1");
+    await expect(page.locator("#stage [data-illustration]")).toBeVisible();
+    await expect(new Reader(page).caption).toHaveAttribute("aria-busy", "false");
+    await expect(loading).toHaveCount(0);
+    const release = await page.evaluateHandle(() => {
+      const post = Reflect.get(Worker.prototype, "postMessage") as (message: unknown) => void;
+      const held: (() => void)[] = [];
+      Worker.prototype.postMessage = function (message: unknown) {
+        held.push(() => post.call(this, message));
+      };
+      location.hash = "#/caching?scene=2.1";
+      return () => {
+        Worker.prototype.postMessage = post;
+        for (const send of held) send();
+      };
+    });
+    await expect(loading).toBeVisible();
+    await release.evaluate((run) => run());
+    await expect(loading).toHaveCount(0);
+  });
+
   for (const position of ["two-generals?scene=1.1", "two-phase-commit?scene=final"])
     test(`on a phone, the text of ${position} doesn't move when its picture arrives`, async ({
       page,

@@ -126,6 +126,7 @@ export function SceneLayout({ route }: SceneLayoutProps) {
             <LazyBoundary failure={null}>
               {finished ? !presenter && <Scorecard /> : hasStarted && <RunChange />}
             </LazyBoundary>
+            {hasStarted && <OpeningVeil />}
             <Toaster />
           </div>
           <SceneCaption lecture={presenter ? lecture.buttons : null} />
@@ -145,6 +146,13 @@ export function SceneLayout({ route }: SceneLayoutProps) {
       {lecture.layers}
     </div>
   );
+}
+
+/** Dims the previous step's picture while a slow device simulates the next step's run. */
+function OpeningVeil() {
+  const isSettled = useStore(getLessonPlayer(useLab()).state, ({ settled }) => settled);
+  const isStaged = usePage((page) => page.staged !== null);
+  return isStaged || isSettled ? null : <p className={styles.veil}>Loading…</p>;
 }
 
 /**
