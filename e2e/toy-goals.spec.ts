@@ -117,3 +117,14 @@ for (const position of ["3.exercise", "final"])
     await expect(experiment).toBeHidden();
     expect([...visited]).toEqual([hash]);
   });
+
+test("the exercise after a toy is announced once the toy's goals are met", async ({ page }) => {
+  const last = scenesOf("global-snapshot").scenes[3]!.parts.at(-1) as Beat;
+  const preview = page.getByText("Up next: an exercise");
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/global-snapshot?scene=4.4");
+  await expect(page.getByRole("region", { name: "Goals" })).toContainText("Goals: 0 of");
+  await expect(preview).toHaveCount(0);
+  await meetGoals(page, last.outcomes!);
+  await expect(preview).toBeVisible();
+});
