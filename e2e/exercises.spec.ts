@@ -581,6 +581,9 @@ test("the forecast gives the new time of an event that a move delays", async ({ 
   await lab.goTo(2.8);
   await expect(reader.caption).toHaveText("Solved!");
   await expect(request).toContainText(/Delayed until 2\.05\ss/);
+  await expect(reader.text).toContainText(
+    /You paused Agent B\..*You resumed Agent B\..*Delayed until/s,
+  );
   expect(await axeViolations(page)).toEqual([]);
 });
 

@@ -17,6 +17,9 @@ const SPOKEN: Readonly<Record<string, string>> = {
 
 const inSeconds = (time: number): string => `${Number((time / 1e6).toFixed(2))}\u00A0s`;
 
+/** Returns when a row's event really happened, or else when it's expected, in simulated µs. */
+const timeOf = (row: { at: number; movedTo?: number | null }): number => row.movedTo ?? row.at;
+
 /** Says what happened to an event that missed its time but wasn't prevented. */
 function noteOn({ at, state, movedTo }: ForecastEvent): string | null {
   if (movedTo === null) return state === "overdue" ? "Hasn’t happened" : null;
@@ -25,7 +28,7 @@ function noteOn({ at, state, movedTo }: ForecastEvent): string | null {
 
 /**
  * Lists what will happen in an exercise, with the learner's moves in between. An event that a move prevents is crossed
- * out, one that it reschedules gets its new time, and the event that wins is added. A click on a row goes to that moment.
+ * out, one that it reschedules moves to its new time, and the event that wins is added. A click on a row goes to that moment.
  */
 export function ExerciseForecast() {
   const player = useLessonPlayer();
@@ -42,21 +45,22 @@ export function ExerciseForecast() {
   const listed = forecast.filter(
     (event) => !isSolved || ["happened", "moved"].includes(event.state) || event === outcome,
   );
+  // Moves come first, so that a move precedes an event that it releases at the same instant.
   const items = [
-    ...listed.map((event) => ({
-      ...event,
-      note: noteOn(event),
-      mark: <ForecastMark state={event.state} number={event.number} />,
-    })),
     ...moves.slice(-MAX_MOVES).flatMap((move) => {
       const text = describeMove(move, { lesson, exercise, manifest, rows: rows.all });
       const mark = <MoveMark type={move.type} />;
       return text === null ? [] : { at: move.at, text, state: "move" as const, mark, note: null };
     }),
+    ...listed.map((event) => ({
+      ...event,
+      note: noteOn(event),
+      mark: <ForecastMark state={event.state} number={event.number} />,
+    })),
     ...(isSolved
       ? [{ at: solvedAt, text: win, state: "goal", mark: <GoalMark />, note: null }]
       : []),
-  ].toSorted((a, b) => a.at - b.at);
+  ].toSorted((a, b) => timeOf(a) - timeOf(b));
   const title = isSolved
     ? "What happened"
     : moves.length > 0
@@ -68,19 +72,19 @@ export function ExerciseForecast() {
     <div className={styles.forecast} data-in-doubt={isInDoubt}>
       <h3>{title}</h3>
       <ol aria-label={title}>
-        {items.map(({ at, text, state, mark, note }, i) => (
-          <li key={i} data-state={state}>
+        {items.map((item, i) => (
+          <li key={i} data-state={item.state}>
             <button
               type="button"
               title="Go to this moment"
-              onClick={() => void player.exercise!.seek(at + ROUNDING)}
+              onClick={() => void player.exercise!.seek(timeOf(item) + ROUNDING)}
             >
-              <span className={styles.when}>{inSeconds(at)}</span>
-              {mark}
+              <span className={styles.when}>{inSeconds(item.at)}</span>
+              {item.mark}
               <span className={styles.what}>
-                {text}
-                {note && <b> {note}</b>}
-                {state in SPOKEN && <span className="hidden">{SPOKEN[state]}</span>}
+                {item.text}
+                {item.note && <b> {item.note}</b>}
+                {item.state in SPOKEN && <span className="hidden">{SPOKEN[item.state]}</span>}
               </span>
             </button>
           </li>
