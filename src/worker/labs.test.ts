@@ -68,19 +68,19 @@ test("an explanation has a caveat only for the rules that are off and that it do
   const session = await LabSession.open(scenario);
   const covered = "phase-1-on-takeover";
   const other = scenario.rules.find(({ id }) => id !== covered)!;
-  const caveat = "off, this might not be true.";
+  const caveat = "This explanation assumes that";
   expect(session.situation().why).not.toContain(caveat);
   await session.act(`rule ${covered} off`);
   expect(session.situation().why).not.toContain(caveat);
   await session.act(`rule ${other.id} off`);
-  expect(session.situation().why).toContain(`With “${other.label}” ${caveat}`);
+  expect(session.situation().why).toContain(`${caveat} “${other.label}” is on.`);
 });
 
 test("one caveat covers several rules that are off", async () => {
   const scenario = (await loadScenario("raft-replication"))!;
   const session = await LabSession.open(scenario);
   for (const { id } of scenario.rules) await session.act(`rule ${id} off`);
-  expect(session.situation().why).toMatch(/ With those rules off, this might not be true\.$/);
+  expect(session.situation().why).toMatch(/ This explanation assumes that those rules are on\.$/);
 });
 
 /** Returns the suggestions that the lab hides when it's entered from a scene. */

@@ -137,8 +137,8 @@ function caveatFor({ settings = {} }: FaultExplanation, rulesOff: Manifest["rule
   const assumed = rulesOff.filter(({ id }) => !(id in settings)).map(({ label }) => label);
   if (assumed.length === 0) return "";
   return assumed.length === 1
-    ? ` With “${assumed[0]}” off, this might not be true.`
-    : " With those rules off, this might not be true.";
+    ? ` This explanation assumes that “${assumed[0]}” is on.`
+    : " This explanation assumes that those rules are on.";
 }
 
 function scopeOf(run: RunSnapshot, { window }: LabGuide): Scope {

@@ -21,6 +21,7 @@ interface PlaybackBarProps {
 
 /** The playback bar: play or pause, speed, and the timeline. */
 export function PlaybackBar({ detailed = true, length, children }: PlaybackBarProps) {
+  const isChild = usePage((page) => page.level === "five");
   return (
     <section data-part="transport" aria-label="Playback controls" className={styles.bar}>
       <div className={styles.playback} data-detailed={detailed}>
@@ -29,7 +30,7 @@ export function PlaybackBar({ detailed = true, length, children }: PlaybackBarPr
         <Speed />
         <Timeline detailed={detailed} length={length} />
         {detailed && <BranchesButton />}
-        <Clock decimals={detailed ? 3 : 1} />
+        <Clock decimals={detailed ? 3 : isChild ? 0 : 1} />
       </div>
       {children !== undefined && <div className={styles.actions}>{children}</div>}
     </section>
