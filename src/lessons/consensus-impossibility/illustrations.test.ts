@@ -12,6 +12,18 @@ test("the scheduler holds both of Alice’s votes", () => {
   });
 });
 
+test.each([
+  ["quiet-mountain", "1-one-round", "First trip: can all three agree on one place?"],
+  ["quiet-mountain", "4-bob-decides-early", "Another trip: n2’s texts are slow"],
+  ["mountain", "2-crashed", "Another trip: n1’s phone is dead"],
+  ["mountain", "3-first-round", "Another trip: the scheduler delays texts"],
+  ["mountain", "7-patient", "Another trip: the hikers wait 200 ms"],
+  ["mountain", "4-you-see-a-tie", "Can all three agree on the cabin or the bridge?"],
+])("%s names the trip in %s, unless that’s a role-play’s secret", (id, run, title) => {
+  for (const seconds of [1.05, 1.11, 1.23, 1.29])
+    expect(figure(id, run, seconds)).toMatchObject({ title });
+});
+
 test("every hiker flips a coin after a tie", () => {
   const flipped = { hasFlipped: true };
   expect(figure("mountain", "6-coins", 1.26)).toMatchObject({

@@ -49,6 +49,7 @@ import {
   snowyMountain,
   stormyMountain,
   timeLapse,
+  twinMountain,
   yourMountain,
 } from "../../protocols/consensus-impossibility/mountain.ts";
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
@@ -109,6 +110,7 @@ export const scenario = lesson({
     tallies,
     mountain,
     quietMountain,
+    twinMountain,
     snowyMountain,
     stormyMountain,
     timeLapse,

@@ -56,6 +56,11 @@ export interface Inboxes {
 /** The picture has room for this many hikers. */
 const SHOWN = 3;
 const BLIZZARD = 2.5 * SECOND;
+/** A link that takes longer than this has been slowed down. */
+const SLOW = 0.15 * SECOND;
+/** How long the hikers wait for a straggler by default, in ms. */
+const USUAL_WAIT = 20;
+const QUESTION = "Can all three agree on the cabin or the bridge?";
 
 /** Returns the number of the latest instance of consensus, which is 1 before the first vote. */
 const instanceIn = (world: World): number =>
@@ -119,22 +124,54 @@ export function mountainIn(rounds: readonly Round[], world: World): Illustration
   return {
     type: "illustration",
     name: "consensus-impossibility/mountain",
-    title: "Can all three agree on the cabin or the bridge?",
+    title: QUESTION,
     facts: { hikers, isHostile, delayed, decisions, fallback, hasLinks: false },
   };
 }
 
-export const mountain = roundsFigure("mountain", mountainIn);
+/** Returns a title that says what sets this trip apart, or null if there’s nothing to tell. */
+function tripOf({ hikers, isHostile, fallback }: Mountain, world: World): string | null {
+  const dead = peers.all(world).find((node) => !peers.getContext(node));
+  if (dead) return `Another trip: ${dead.spec.id}’s phone is dead`;
+  // A role-play's slow links are a secret.
+  if (slowSenderOf(hikers, world)) return null;
+  if (fallback === "coin") return "Another trip: unsure hikers flip a coin";
+  if (fallback === 1) return "Another trip: the sign now says Cabin";
+  const wait = numberOf(world.settings.parameters["wait"]);
+  if (wait > USUAL_WAIT) return `Another trip: the hikers wait ${wait} ms`;
+  return isHostile ? "Another trip: the scheduler delays texts" : null;
+}
+
+const slowSenderOf = (hikers: readonly Hiker[], world: World): NodeId | undefined =>
+  linksOf(hikers, world).find(({ delay }) => delay > SLOW)?.from;
+
+export const mountain = roundsFigure("mountain", (rounds, world) => {
+  const picture = mountainIn(rounds, world);
+  return { ...picture, title: tripOf(picture.facts, world) ?? QUESTION };
+});
 
 /** Leaves out the scheduler and the fallback, for the steps that come before them. */
-export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
+function quietMountainIn(rounds: readonly Round[], world: World): Illustration<Mountain> {
   const picture = mountainIn(rounds, world);
   const hikers = picture.facts.hikers.map((hiker) => ({ ...hiker, reason: null }));
   return {
     ...picture,
     facts: { ...picture.facts, hikers, isHostile: false, delayed: [], fallback: null },
   };
+}
+
+export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
+  const picture = quietMountainIn(rounds, world);
+  const slow = slowSenderOf(picture.facts.hikers, world);
+  const title = slow ? `Another trip: ${slow}’s texts are slow` : tripOf(picture.facts, world);
+  return { ...picture, title: title ?? "First trip: can all three agree on one place?" };
 });
+
+/** Has one title for two stacked runs. */
+export const twinMountain = roundsFigure("twin-mountain", (rounds, world) => ({
+  ...quietMountainIn(rounds, world),
+  title: "Can n2 tell these two trips apart?",
+}));
 
 /** Shows only the start of each round, because its steps would flicker during fast playback. */
 export const timeLapse = roundsFigure("time-lapse", (rounds, world): Illustration<Mountain> => {
@@ -152,7 +189,10 @@ export const timeLapse = roundsFigure("time-lapse", (rounds, world): Illustratio
   );
   return {
     ...picture,
-    title: "Time-lapse: how each round starts",
+    title:
+      world.settings.parameters["inputs"] === "most-0"
+        ? "Another trip: two hikers want Bridge"
+        : "Time-lapse: how each round starts",
     facts: { ...picture.facts, hikers, isTimeLapse: true },
   };
 });

@@ -27,8 +27,16 @@ import { Count } from "./parts/Count.tsx";
 import { Delays } from "./parts/Delays.tsx";
 import { layoutFor, WIDE, type Layout } from "./parts/layout.ts";
 import { Phone, phoneSize } from "./parts/Phone.tsx";
-import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Pine, Tent } from "./parts/Places.tsx";
-import { backersOf, doCoinsMatch, endingOf, hasGoneWrong, remarkOn } from "./parts/remarks.ts";
+import { Bridge, Cabin, Coin, hueFor, Imp, nameOf, Tent } from "./parts/Places.tsx";
+import {
+  awaitedBy,
+  backersOf,
+  doCoinsMatch,
+  endingOf,
+  hasGoneWrong,
+  remarkOn,
+  stageOf,
+} from "./parts/remarks.ts";
 import { SNOW, Snowman } from "./parts/Snowman.tsx";
 import { Deliveries, Texts } from "./parts/Texts.tsx";
 
@@ -39,24 +47,20 @@ const [SNOWY, BURIED] = [10, 70];
 /** The sign for each way that a trip can end. */
 const ENDINGS = {
   rescued: { text: "Agreed and rescued!", forChild: "Together!", hue: "good" },
-  partial: { text: "The others agreed", forChild: "The others met up!", hue: "good" },
+  partial: { text: "Every working phone agreed", forChild: "The others met up!", hue: "blue" },
   split: { text: "Split up: no rescue", forChild: "Split up!", hue: "bad" },
   missed: { text: "Wrong place: no rescue", forChild: "Wrong place!", hue: "bad" },
 } as const;
-/** Where the trees stand, as fractions of the picture. */
-const PINES = [
-  [0.04, 0.54],
-  [0.11, 0.55],
-  [0.17, 0.5],
-  [0.84, 0.52],
-  [0.9, 0.55],
-  [0.96, 0.52],
-] as const;
 
-/** Returns the signpost's position. On a phone, it stands below the cabin, unless the hikers need that spot. */
-function signpostOf({ horizon, props }: Layout, width: number, { decisions }: Mountain): Point {
-  if (props === 1) return [196, horizon - 40];
-  return [decisions.includes(1) ? width - 52 : 52, horizon + 66];
+/** Returns the signpost's position, which is by the place that it names, or null if hikers need that spot. */
+function signpostOf({ horizon, props }: Layout, width: number, facts: Mountain): Point | null {
+  const { fallback, decisions } = facts;
+  if (fallback === null) return null;
+  if (props === 1 && fallback !== 0) return [204, horizon - 40];
+  const side = fallback === 0 ? 0 : 1;
+  if (decisions.includes(side)) return null;
+  if (props === 1) return [width - 80, horizon + 50];
+  return [side === 0 ? width - 52 : 52, horizon + 56];
 }
 
 function Landscape({
@@ -68,14 +72,11 @@ function Landscape({
   layout,
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
   const { horizon, props } = layout;
-  const { isForChild } = useEnvironment();
+  const { isForChild, nodeOf } = useEnvironment();
   const { fallback, hikers, decisions } = facts;
-  const hasSignpost =
-    fallback !== null &&
-    facts.blizzard?.wait === undefined &&
-    height > 300 &&
-    (props === 1 || decisions.length < 2);
-  const signpost = signpostOf(layout, width, facts);
+  const signpost = height > 300 && signpostOf(layout, width, facts);
+  const hasSignpost = signpost && fallback !== null && facts.blizzard?.wait === undefined;
+  const pick = fallback === "coin" ? "coin flip" : nameOf(fallback);
   const flakes =
     decisions.length > 0
       ? 0
@@ -100,7 +101,7 @@ function Landscape({
       {hasSignpost && (
         <At x={signpost[0]} y={signpost[1]}>
           <path
-            d={`M0 0 V${props < 1 ? 30 : 38}`}
+            d={`M0 0 V${props < 1 || fallback === 0 ? 28 : 38}`}
             strokeWidth={6}
             style={{ stroke: SCENERY.wood }}
           />
@@ -109,27 +110,28 @@ function Landscape({
             forChild="Signpost: what to pick when you can’t tell"
           >
             <Chip
-              text={`Fallback${isForChild ? "" : ":"}\n${fallback === "coin" ? "coin flip" : nameOf(fallback)}`}
+              text={
+                isForChild
+                  ? `Fallback\n${pick}`
+                  : props < 1
+                    ? `Fallback:\n${pick}`
+                    : `All unsure?\n${fallback === "coin" ? "Flip a coin" : `Fallback: ${pick}`}`
+              }
               hue={fallback === "coin" ? "warning" : hueFor(fallback)}
-              points={fallback === "coin" ? undefined : fallback === 1 ? "left" : "right"}
-              size={props < 1 ? 13 : 16}
+              size={props < 1 ? 13 : 14}
             />
           </Explained>
         </At>
       )}
-      {layout === WIDE &&
-        PINES.filter(([x]) => deciding !== null || !decisions.includes(x < 0.5 ? 1 : 0)).map(
-          ([x, y]) => (
-            <At key={x} x={x * width} y={y * height} scale={props}>
-              <Pine />
-            </At>
-          ),
-        )}
       {([1, 0] as const).map((bit) => {
         const arrivals = facts.hikers.filter(
           ({ hasArrived, value }) => deciding === null && hasArrived && value === bit,
         );
-        const isAgreed = arrivals.length > 1 && decisions.length === 1;
+        // A rescue would look like a success for a hiker who was left behind.
+        const isAgreed =
+          arrivals.length > 1 &&
+          decisions.length === 1 &&
+          (facts.links !== undefined || hikers.every(({ id }) => nodeOf(id)?.status !== "crashed"));
         const hasHelicopter = facts.landing === undefined ? isAgreed : facts.landing === bit;
         return (
           <At key={bit} x={bit === 1 ? 80 * props : width - 80 * props} y={horizon}>
@@ -151,16 +153,16 @@ function Landscape({
 }
 
 /** Returns what a hiker has just told the others. */
-function wordsOf({ step, value, proposal, hasFlipped, reason }: Hiker) {
+function wordsOf({ step, value, proposal, hasFlipped }: Hiker, isForChild = false) {
   if (step === "idle") return { text: `wants ${nameOf(value)}`, hue: hueFor(value) };
-  if (step === "voting" && reason)
-    return {
-      text: `${reason === "proposal" ? "follows" : `${reason}:`} ${nameOf(value)}`,
-      hue: hueFor(value),
-    };
   if (step === "proposing")
     return {
-      text: proposal === null ? "Unsure" : `saw ${nameOf(proposal)} win`,
+      text:
+        proposal === null
+          ? "Unsure"
+          : isForChild
+            ? `saw ${nameOf(proposal)} win`
+            : `proposes ${nameOf(proposal)}`,
       hue: hueFor(proposal),
     };
   return {
@@ -241,7 +243,7 @@ function Picture(given: PictureProps<Mountain>) {
   const obstacles = [
     ...places,
     ...(facts.isHostile ? [[imp[0], imp[1] + 24 * props] as const] : []),
-    ...(facts.fallback === null ? [] : [signpostOf(layout, width, facts)]),
+    ...[signpostOf(layout, width, facts)].filter((point) => point !== null),
   ];
   const canJoke = layout === WIDE && !isLab;
   const isStory = height > 300 && deciding === null && !isLab && !isChallenge;
@@ -254,9 +256,13 @@ function Picture(given: PictureProps<Mountain>) {
     facts.landing === undefined &&
     facts.hikers.every(({ step }) => step === "idle");
   const isStuck = isStory && !isForChild && (latest >= LONG || isSnowedIn) && !isMatch;
-  const moodOf = ({ id, step, round }: Hiker): Mood => {
+  const hasStage =
+    isStory && !isForChild && !isStuck && !isDecided && !facts.blizzard && latest > 0;
+  const moodOf = (hiker: Hiker): Mood => {
+    const { id, step, round } = hiker;
     if (nodeOf(id)?.status !== "up") return "asleep";
-    if (step === "decided") return hasGoneWrong(facts) ? "sad" : "happy";
+    if (step === "decided") return hasGoneWrong(facts) ? "sad" : hasCrash ? "waiting" : "happy";
+    if (!isLab && awaitedBy(hiker, facts) && round < LONG) return "waiting";
     return (round >= LONG && !isMatch) || isSnowedIn ? "worried" : "neutral";
   };
   return (
@@ -294,7 +300,18 @@ function Picture(given: PictureProps<Mountain>) {
         (deciding !== null || facts.decisions.length === 0) && (
           <Deliveries {...picture} layout={layout} />
         )}
+      {hasStage && (
+        <Chip
+          x={width / 2}
+          y={height - (layout === WIDE ? 28 : 14)}
+          text={stageOf(running, facts, layout === WIDE)}
+          hue="ink"
+          look="solid"
+          size={layout === WIDE ? 16 : 13}
+        />
+      )}
       {(layout === WIDE || isStuck) &&
+        !hasStage &&
         facts.blizzard?.wait === undefined &&
         deciding === null &&
         facts.decisions.length === 0 &&
@@ -315,7 +332,7 @@ function Picture(given: PictureProps<Mountain>) {
           text={ENDINGS[ending][isForChild ? "forChild" : "text"]}
           hue={ENDINGS[ending].hue}
           look="solid"
-          size={layout === WIDE ? 24 : 15}
+          size={layout === WIDE ? (ending === "partial" ? 18 : 24) : ending === "partial" ? 13 : 15}
         />
       )}
       {isAboutToStart && (
@@ -366,6 +383,9 @@ function Picture(given: PictureProps<Mountain>) {
           nodeOf(id)?.status === "up";
         // In the final challenge, a hiker leaves behind the phone with the proposals that beat the learner.
         const backers = isChallenge && hasWalked(hiker) ? backersOf(hiker) : 0;
+        const awaited = isSpeaking && !isLab && phone && awaitedBy(hiker, facts);
+        const isDead = !isHidden && !isLab && nodeOf(id)?.status === "crashed";
+        const labelY = i === 0 && phone ? -person / 2 - 16 : person / 2 + (height > 300 ? 32 : 28);
         return (
           <g key={id}>
             {backers > 1 && (
@@ -396,8 +416,17 @@ function Picture(given: PictureProps<Mountain>) {
                   !isHidden &&
                   !facts.hikers.some(hasWalked) &&
                   nodeOf(id)?.status === "up" && (
-                    <At x={i === 0 ? 97 : 0} y={i === 0 ? -50 : -84}>
-                      <Count hiker={hiker} />
+                    <At x={i === 0 ? 102 : 0} y={i === 0 ? -56 : -84}>
+                      <Count hiker={hiker} grows={i === 0 ? 1 : -1} />
+                      {awaited && (
+                        <Chip
+                          y={i === 0 ? 28 : -27}
+                          text={`Waiting for ${awaited}`}
+                          hue="blue"
+                          look="solid"
+                          size={13}
+                        />
+                      )}
                     </At>
                   )}
               </At>
@@ -416,6 +445,10 @@ function Picture(given: PictureProps<Mountain>) {
               <Chip
                 y={person / 2 + 6}
                 text={id === you && width > 500 ? `${id} (you)` : id === you ? "You" : id}
+                // A phone has no room for words, so the name has the color of the place that the hiker wants.
+                {...(isSpeaking &&
+                  width < 500 &&
+                  ({ hue: hueFor(hiker.value), look: "solid" } as const))}
                 size={13}
               />
               {canJoke &&
@@ -426,10 +459,21 @@ function Picture(given: PictureProps<Mountain>) {
                 )}
               {isSpeaking && width > 500 && (
                 <Chip
-                  x={hiker.reason && step === "voting" ? (i === 2 ? 12 : -12) : 0}
-                  y={i === 0 && phone ? -person / 2 - 16 : person / 2 + (height > 300 ? 32 : 28)}
-                  {...wordsOf(hiker)}
+                  x={step === "proposing" && i > 0 ? (i === 2 ? 6 : -6) : 0}
+                  y={labelY}
+                  {...wordsOf(hiker, isForChild)}
                   look="solid"
+                  size={13}
+                />
+              )}
+              {isDead && !isForChild && width > 500 && (
+                <Chip y={labelY} text="phone is dead" hue="bad" size={13} />
+              )}
+              {awaited && height < 300 && (
+                <Bubble
+                  y={-person / 2 - 2}
+                  shift={-38}
+                  text={`Waiting for ${awaited}…`}
                   size={13}
                 />
               )}

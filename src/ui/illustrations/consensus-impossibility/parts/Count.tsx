@@ -1,17 +1,32 @@
 /** What the texts on a hiker's phone add up to. */
 import type { Hiker } from "../../../../protocols/consensus-impossibility/mountain.ts";
-import { Chip } from "../../kit/index.ts";
+import { Chip, useEnvironment } from "../../kit/index.ts";
 import { hueFor, nameOf } from "./Places.tsx";
 
-/** Draws the count once the phone has at least two texts. Until then, it names a text that missed the previous count. */
-export function Count({ hiker: { step, heard, straggler } }: { readonly hiker: Hiker }) {
+/** Explains a hiker's new vote, or names a text that missed the previous count. */
+function noteOf({ step, value, reason, straggler }: Hiker, isForChild: boolean): string | null {
+  const late = `${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`;
+  if (step !== "voting" || reason === null) return straggler && late;
+  if (reason === "proposal") return `Heard that\n${nameOf(value)} won,\nso follows`;
+  const fallback = isForChild ? "so uses the sign" : "so falls back";
+  return `${straggler ? late : "Heard no winner"},\n${fallback}`;
+}
+
+/**
+ * Draws the count once the phone has at least two texts, and a note until then. The origin is the middle of a one-line
+ * label, and more lines extend down if `grows` is 1, or up if it's -1.
+ */
+export function Count({ hiker, grows }: { readonly hiker: Hiker; readonly grows: 1 | -1 }) {
+  const { isForChild } = useEnvironment();
+  const { step, heard, straggler } = hiker;
   const values = Object.values(heard);
-  if (values.length < 2 && straggler !== null)
+  const note = values.length < 2 && noteOf(hiker, isForChild);
+  if (note)
     return (
       <Chip
-        y={-5}
-        text={`${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`}
-        hue="orange"
+        y={grows * 7 * (note.split("\n").length - 1)}
+        text={note}
+        hue={straggler ? "orange" : hueFor(hiker.value)}
         size={13}
       />
     );
@@ -23,6 +38,11 @@ export function Count({ hiker: { step, heard, straggler } }: { readonly hiker: H
   if (step === "proposing" && fewest > 0)
     return <Chip text="Conflict!" hue="bad" look="solid" size={16} />;
   const leader = cabins === bridges ? null : cabins > bridges ? 1 : 0;
+  // Until the third text arrives, the second line’s place says who is missing.
+  if (step === "proposing" && most === 1 && values.length > 2)
+    return (
+      <Chip y={grows * 7} text={`1 for ${nameOf(leader)},\nbut needs 2`} hue={hueFor(leader)} />
+    );
   const text =
     step === "voting"
       ? `${leader === null ? "Tie" : nameOf(leader)} ${most}–${fewest}`

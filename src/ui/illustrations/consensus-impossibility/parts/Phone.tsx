@@ -88,6 +88,11 @@ export function Phone({
         }[step];
   const isOn = !isOff && !isHidden;
   const wait = nodeOf(id)?.timers.find(({ label }) => label === "wait");
+  const isSittingOut =
+    wait &&
+    time !== undefined &&
+    wait.due - wait.set >= LONG_WAIT &&
+    senders.every((sender) => sender in heard);
   const stopwatch = wait && time !== undefined && (
     <Explained
       as="Timeout: when it runs out, this hiker stops waiting for texts"
@@ -96,12 +101,10 @@ export function Phone({
       <Timer
         left={(wait.due - time) / Math.max(1, wait.due - wait.set)}
         hue="blue"
-        size={0.8 * row}
+        size={isSittingOut ? 14 : 0.8 * row}
       />
     </Explained>
   );
-  const isSittingOut =
-    wait && wait.due - wait.set >= LONG_WAIT && senders.every((sender) => sender in heard);
   return (
     <At y={-height / 2}>
       <rect
@@ -115,7 +118,10 @@ export function Phone({
       {isOff &&
         (isForChild ? <Emblem name="zzz" y={height / 2} /> : <EmptyBattery y={height / 2} />)}
       {isHidden && <Text y={height / 2} text={"You\ncan’t\nsee this"} size={13} />}
-      {isOn && round > 0 && <Text y={14} text={`Round ${round}`} size={13} hue="gray" />}
+      {isOn && isSittingOut && <At y={15}>{stopwatch}</At>}
+      {isOn && !isSittingOut && round > 0 && (
+        <Text y={14} text={`Round ${round}`} size={13} hue="gray" />
+      )}
       {isOn && <Text y={30} text={heading} size={13} />}
       {isOn && step === "decided" && <Token y={(height + 36) / 2} value={value} size={1.9 * row} />}
       {isOn &&
@@ -139,14 +145,6 @@ export function Phone({
             )}
           </At>
         ))}
-      {isOn && isSittingOut && (
-        <At
-          x={(id === senders[1] ? -1 : 1) * (width / 2 + 0.55 * row)}
-          y={id === senders[0] ? height - 0.5 * row : 0.4 * row}
-        >
-          {stopwatch}
-        </At>
-      )}
     </At>
   );
 }

@@ -30,3 +30,23 @@ export function remarkOn(facts: Mountain, isSnowedIn: boolean, hasCrash: boolean
   if (facts.fallback === "coin") return "Coins? No fair!";
   return facts.fallback === 1 ? "Who changed the sign?" : "Curses!";
 }
+
+/** Returns whose text a hiker is still waiting for, once the third one is the only one missing. */
+export function awaitedBy({ step, heard }: Hiker, { hikers }: Mountain): string | undefined {
+  const missing = hikers.filter(({ id }) => !(id in heard));
+  const isCounting = step === "voting" || step === "proposing";
+  return isCounting && missing.length === 1 ? missing[0]!.id : undefined;
+}
+
+/** Returns the round and what the hikers do in its current step, in full or for a phone. */
+export function stageOf(running: readonly Hiker[], facts: Mountain, isWide: boolean): string {
+  const round = Math.max(...running.map((one) => one.round));
+  const isVoting = running.some((one) => one.round === round && one.step === "voting");
+  if (isWide) {
+    const vote = round > 1 ? "No decision, so vote again" : "Vote for a place";
+    return `Round ${round}, step ${isVoting ? 1 : 2}\n${isVoting ? vote : "Propose the winner you saw"}`;
+  }
+  const awaited = new Set(running.flatMap((one) => awaitedBy(one, facts) ?? []));
+  if (awaited.size === 1) return `Round ${round}: waiting for ${[...awaited].join()}`;
+  return `Round ${round}: ${isVoting ? (round > 1 ? "vote again" : "vote") : "propose the winner"}`;
+}
