@@ -41,8 +41,8 @@ function useLayout({ facts, width, height }: PictureProps<Airport>) {
   const hasCharts = !isCrowded;
   const hasRemarks = isWide && !isCrowded && !isForChild;
   const terminal = isWide ? 92 : 58;
-  const server = isWide ? (hasRemarks ? 66 : 188) : isChallenge ? 118 : 44;
-  const serverWidth = isWide ? (isCrowded ? 118 : 82) : isCrowded ? 54 : 62;
+  const server = isWide ? (hasRemarks ? 56 : 188) : isChallenge ? 118 : isCrowded ? 44 : 38;
+  const serverWidth = isWide ? (isCrowded ? 118 : hasRemarks ? 92 : 82) : isCrowded ? 54 : 68;
   const [left, right] = [
     server + serverWidth + (hasRemarks ? 124 : 6),
     width - (hasCharts ? (isWide ? 122 : 84) : isChallenge ? 32 : 8),

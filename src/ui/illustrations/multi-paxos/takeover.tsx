@@ -45,7 +45,8 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Airport>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <Terminal width={width} height={terminal} facts={facts} time={time} />
       {messages
-        .filter(({ label }) => !label.startsWith("heartbeat"))
+        // The notice of a result would still be in the air when the story ends.
+        .filter(({ label }) => !/^(heartbeat|chosen)/.test(label))
         .filter(({ from, to, fate }) => fate === "flying" && isRunning(from) && isRunning(to))
         .map(({ id, from, to, progress }) => (
           <Envelope

@@ -28,7 +28,7 @@ export function Awning({ id, ballot, width, height, isQuiet }: AwningProps) {
   const isWide = width > 200;
   const flap = width / 11;
   const text = isForChild ? `Yes to n${((ballot - 1) % 3) + 1}` : `Promised ballot ${ballot}`;
-  const scope = isForChild ? " for every line" : " for all slots";
+  const scope = isForChild ? " for every line" : ": all slots";
   if (isQuiet)
     return (
       <>
@@ -43,23 +43,22 @@ export function Awning({ id, ballot, width, height, isQuiet }: AwningProps) {
         <Text {...center} y={height / 2 + 1} text={text} weight={500} />
       </>
     );
+  // The logs are still empty, so the awning can hang lower.
+  const hem = height + 7;
   return (
     <>
       <Explained as="Awning: this server’s promise to reject lower ballots in every slot">
         {Array.from({ length: 11 }, (_, i) => (
           <path
             key={i}
-            d={`M${i * flap} ${height} a${flap / 2} ${isWide ? 6 : 3} 0 0 0 ${flap} 0`}
+            d={`M${i * flap} ${hem} a${flap / 2} ${isWide ? 6 : 3} 0 0 0 ${flap} 0`}
             strokeWidth={1}
             style={{ fill: i % 2 ? SURFACE : color(hue), stroke: shade(hue) }}
           />
         ))}
-        <path
-          d={`M0 ${height} L4 0 H${width - 4} L${width} ${height} Z`}
-          style={{ fill: shade(hue) }}
-        />
+        <path d={`M0 ${hem} L4 0 H${width - 4} L${width} ${hem} Z`} style={{ fill: shade(hue) }} />
       </Explained>
-      <Text {...center} text={isWide ? text + scope : text} fill={SURFACE} />
+      <Text {...center} y={hem / 2} text={isWide ? text + scope : text} fill={SURFACE} />
     </>
   );
 }

@@ -32,16 +32,27 @@ export function StatusBoard({
   const { status, hue } = phase1Of(facts, !isWide || isForChild);
   const conflict = facts.verdicts.indexOf("two values");
   const isToBlame = facts.promises === null && conflict >= 0;
-  // A phone has little room, and the crown already shows that phase 1 is done.
-  if (!isWide)
-    return status === "done" ? null : (
+  const victim = facts.desks.find(({ replaced }) => replaced !== null)?.replaced;
+  const [winner] = facts.desks.flatMap(({ replaced, bags }) =>
+    replaced === null ? [] : (bags[0] ?? []),
+  );
+  const [ask, book] = isForChild ? ["", ""] : [" (ask first)", " (book)"];
+  if (!isWide) {
+    // A phone has little room, and the crown already shows that phase 1 is done.
+    if (status === "done") return null;
+    const text =
+      isToBlame && victim && winner && !isForChild
+        ? `No phase 1:\n${winner.name} overwrote\n${victim}`
+        : `Phase 1${ask.replace(" ", "\n")}:\n${status}`;
+    return (
       <Text
-        y={19}
-        text={status === "no leader" ? "No leader" : `Phase 1:\n${status}`}
+        y={isForChild ? 19 : 23}
+        text={status === "no leader" ? "No leader" : text}
         hue={isToBlame ? "bad" : undefined}
         size={13}
       />
     );
+  }
   const latest = conflict < 0 ? facts.verdicts.findLastIndex(Boolean) : conflict;
   const verdict = facts.verdicts[latest];
   const [proposal] = facts.desks
@@ -55,10 +66,6 @@ export function StatusBoard({
       ? `${id}’s ${bag.name}: not chosen`
       : [];
   });
-  const victim = facts.desks.find(({ replaced }) => replaced !== null)?.replaced;
-  const [winner] = facts.desks.flatMap(({ replaced, bags }) =>
-    replaced === null ? [] : (bags[0] ?? []),
-  );
   const damage = victim && winner ? `${winner.name} overwrote ${victim}` : null;
   // After a takeover, the board shows only what is still unsettled.
   const hasTakenOver = facts.promises !== null && facts.desks.some(({ promised }) => promised > 1);
@@ -67,11 +74,11 @@ export function StatusBoard({
       {!(hasTakenOver && status.startsWith("done")) && (
         <Chip
           y={22}
-          text={status === "no leader" ? "No leader" : `Phase 1: ${status}`}
+          text={status === "no leader" ? "No leader" : `Phase 1${ask}: ${status}`}
           hue={isToBlame ? "bad" : hue}
           look={facts.promises === null ? "open" : "solid"}
-          width={200}
-          size={15}
+          width={232}
+          size={14}
         />
       )}
       {verdict && proposal && (!hasTakenOver || doomed || conflict >= 0) && (
@@ -80,12 +87,12 @@ export function StatusBoard({
           text={
             isForChild || conflict >= 0
               ? ((isForChild ? null : damage) ?? `Slot ${latest + 1}: ${verdict}`)
-              : (doomed ?? `Phase 2: ${proposal.name} ${verdict}`)
+              : (doomed ?? `Phase 2${book}: ${proposal.name} ${verdict}`)
           }
           hue={VERDICT_HUES[doomed ? "not chosen" : verdict]}
           look={conflict < 0 ? "soft" : "solid"}
-          width={200}
-          size={15}
+          width={232}
+          size={14}
         />
       )}
     </>

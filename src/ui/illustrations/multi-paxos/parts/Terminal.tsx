@@ -143,8 +143,8 @@ export function Terminal({
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
-      {isWide && (
-        <At x={width / 2} y={height / 2 + 2} scale={height / 100}>
+      {(isWide || (!isLab && !isChallenge && !isForChild)) && (
+        <At x={width / 2} y={height / 2 + 2} scale={isWide ? height / 100 : 0.36}>
           {isForChild ? (
             ["balloon", "tent", "high-speed-train"].map((name, i) => (
               <Emblem key={name} name={name} x={70 * (i - 1)} size={62} />
