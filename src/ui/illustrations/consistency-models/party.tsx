@@ -9,11 +9,11 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Envelope,
   Explained,
   FAINT,
   Handle,
-  Head,
   hueOf,
   Link,
   Person,
@@ -91,6 +91,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const hasWarningOn = (id: string) =>
     (id !== "n3" || !held) &&
     (isLab || width > 500 || (!isVan && !actionOn({ type: "link", from: id, to: guestOf(id) })));
+  const isRoomBelow = width > 500 || (height === 330 && !isLab);
   const drivers = driversIn(requests);
   const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
@@ -359,6 +360,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               id={id}
               isHidden={deciding !== null && deciding !== id}
               hasWarning={hasWarningOn(id)}
+              roomyScale={isRoomBelow ? scale : undefined}
               showsClaims={isVan || isLab === true}
               outcome={outcomeAt(id)}
             />,
@@ -417,20 +419,15 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       )}
       {isVan && (
         <At x={xOf("n1") - 8 * (scale - 1)} y={guestY + (width > 500 ? -5 : 34)} scale={scale}>
-          <Van>
-            {drivers.map((id, i) => (
-              <Head
-                key={id}
-                id={id}
-                x={15 - 44 * i}
-                y={-12}
-                size={23}
-                mood={drivers.length > 1 ? "sad" : "happy"}
-              />
-            ))}
-          </Van>
-          {drivers.length > 1 && (
-            <Chip y={-42} text="Two drivers!" hue="bad" look="solid" size={13} />
+          <Van />
+          {drivers.length > 0 && (
+            <Chip
+              y={-44}
+              text={drivers.length > 1 ? "Two drivers!" : `Driver: ${drivers[0]}`}
+              hue={drivers.length > 1 ? "bad" : "good"}
+              look="solid"
+              size={13}
+            />
           )}
         </At>
       )}
@@ -445,6 +442,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           : isChallenge
             ? withWait(usual, client, requests)
             : usual;
+        // The neutral face has a slight smile, which doesn't suit a wait, an old plan, or copies that differ.
+        const isAtEase = !reaction && (isAgreed || deciding !== null);
+        const mood = reaction?.mood ?? "neutral";
         const bubble = {
           450: { x: x + 34, y: guestY - 14, side: "right" },
           330: { x, y: guestY + 42, side: "below" },
@@ -453,7 +453,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         } as const;
         // The link starts below the board's warning, so that it doesn't cross the words.
         const hasWarning = nodeOf(id)?.view.severity === "warning" && !held && hasWarningOn(id);
-        const gap = hasWarning ? (isVan ? 20 : 16) : height === 450 ? 14 : 0;
+        const gap = hasWarning ? (isRoomBelow ? 4 + 23 / scale : 16) : height === 450 ? 14 : 0;
         const [from, to]: [Point, Point] =
           height === 190
             ? [
@@ -477,6 +477,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               <At x={x - 0.6 * guest} y={guestY} scale={guest / 88}>
                 {isPartyOn && <Balloons />}
                 {reaction?.hasFork && <Fork />}
+                {isVan && drivers.includes(client) && <Emblem name="key" y={14} size={40} />}
               </At>
             )}
             {clickable(
@@ -489,7 +490,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
                 x={x}
                 y={guestY}
                 size={guest}
-                mood={isLab ? undefined : (reaction?.mood ?? "neutral")}
+                mood={isLab ? undefined : mood === "neutral" && !isAtEase ? "waiting" : mood}
               />,
             )}
             <Chip

@@ -11,6 +11,8 @@ interface SignProps {
   readonly isHidden: boolean;
   /** False if the picture shows what the replica is waiting for in another way. */
   readonly hasWarning: boolean;
+  /** The board’s scale, if there’s room for the warning below it. The warning keeps its own size. */
+  readonly roomyScale: number | undefined;
   /** Whether any claims on the van take the place of the plan. */
   readonly showsClaims: boolean;
   /** Whether the board has let its guest down, or brought everyone together. */
@@ -18,7 +20,7 @@ interface SignProps {
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, hasWarning, showsClaims, outcome }: SignProps) {
+export function Sign({ id, isHidden, hasWarning, roomyScale, showsClaims, outcome }: SignProps) {
   const { nodeOf, faceOf, isForChild, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
@@ -92,7 +94,12 @@ export function Sign({ id, isHidden, hasWarning, showsClaims, outcome }: SignPro
         </At>
       )}
       {hasWarning && severity === "warning" && caption && !isHidden && (
-        <Chip y={hasClaims ? 53 : 49} text={caption} hue="warning" size={13} />
+        <At
+          y={roomyScale ? SIGN.height / 2 + 3 + 11 / roomyScale : hasClaims ? 53 : 49}
+          scale={1 / (roomyScale ?? 1)}
+        >
+          <Chip text={caption} hue="warning" size={(roomyScale ?? 1) > 1.2 ? 15 : 13} />
+        </At>
       )}
       {node.status === "crashed" && <Mark kind="cross" x={56} y={-46} />}
     </g>
