@@ -91,7 +91,7 @@ function Picture({ width, height }: PictureProps<null>) {
           })}
         </At>
       ))}
-      <Emblem name="collision" x={left + sent * step} y={track} size={2.9 * size + 8} />
+      <Emblem name="collision" x={left + sent * step} y={track - 3} size={2.4 * size + 6} />
       {statesAfterSending(sent).map((state, i) => (
         <PosedShop
           key={i}
@@ -128,7 +128,7 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         );
       })}
-      <Thumb dial={dial} setting="crash" at={(n) => [left + n * step, track]} />
+      <Thumb dial={dial} setting="crash" at={(n) => [left + n * step, track + size + 15]} />
     </>
   );
 }

@@ -202,7 +202,7 @@ export function Client({ facts, width, height, time, deciding }: PictureProps<St
                   : worry
                     ? "worried"
                     : isRefused || isCalledOff
-                      ? "neutral"
+                      ? "waiting"
                       : undefined
           }
         />
