@@ -188,7 +188,10 @@ export const trailPictures = [
   trails("relatives", "Click any stone", 1.5, { labels: "letters", isPickable: true }),
   trails("secret", "Who knows about the party?", 2, { labels: "secret" }, "lamport-clocks/secret"),
   trails("counting", COUNTS, 1.3, { labels: "stamps" }),
-  trails("numbers", COUNTS, 1.3, { labels: "stamps", hidesArrows: true }),
+  trails("numbers", "What do the numbers alone tell you?", 1.3, {
+    labels: "stamps",
+    hidesArrows: true,
+  }),
   trails("long-count", COUNTS, 2.6, { labels: "stamps" }),
   trails("counted-path", "Can counters tell what came first?", 1.3, {
     labels: "stamps",
