@@ -104,3 +104,11 @@ test("only a medium leaf stays within both of the toy's limits", () => {
   });
   expect(winners).toEqual([200]);
 });
+
+test.each([100, 700])("with %d rows per leaf, the crates are as full as the truck", (rows) => {
+  const script = `seed 1; set workload off; set replicas 2; set repair hourly; latency all 100ms; set table ${rows}; at 1s fire n1 repair`;
+  const { leaves, sent, total } = (
+    figureOf(play(scenario, script, 3.05), "shipment") as Illustration<Shipment>
+  ).facts;
+  expect(sent!.missed.filter(Boolean)).toHaveLength(Math.round((leaves * sent!.rows) / total));
+});

@@ -146,6 +146,24 @@ export interface Shipment extends Load {
   readonly needed: number;
 }
 
+/**
+ * Counts the missed rows in each of {@link SAMPLE} neighboring leaves. It picks the first stretch in which the fraction
+ * of leaves that differ is closest to `share`, because an arbitrary stretch can be far from the whole table's.
+ */
+function typicalLeaves(world: World, share: number): readonly number[] {
+  const shape = shapeOf(world.settings);
+  const missed = Array.from({ length: Math.ceil(LARGE / shape.perLeaf) }, () => 0);
+  for (const key of Object.keys(rowsAt(world, "n1")))
+    if (isNumbered(key)) missed[leafOf(key, shape)]!++;
+  const wanted = Math.max(1, Math.round(share * SAMPLE));
+  let best = { start: 0, error: Infinity };
+  for (let start = 0; start + SAMPLE <= missed.length && best.error > 0; start++) {
+    const error = Math.abs(missed.slice(start, start + SAMPLE).filter(Boolean).length - wanted);
+    if (error < best.error) best = { start, error };
+  }
+  return missed.slice(best.start, best.start + SAMPLE);
+}
+
 const shipment = defineMetric<Load>({
   id: "shipment",
   start: () => ({ hashes: 0, sent: null }),
@@ -154,11 +172,7 @@ const shipment = defineMetric<Load>({
       Hashes: (load, { hashes }) => ({ ...load, hashes: load.hashes + hashes.length }),
       Leaves(load, { count }, _, world) {
         if (load.sent || isSmall(world)) return load;
-        const shape = shapeOf(world.settings);
-        const missed = Array.from({ length: SAMPLE }, () => 0);
-        for (const key of Object.keys(rowsAt(world, "n1")))
-          if (isNumbered(key) && leafOf(key, shape) < SAMPLE) missed[leafOf(key, shape)]!++;
-        return { ...load, sent: { rows: count, missed } };
+        return { ...load, sent: { rows: count, missed: typicalLeaves(world, count / LARGE) } };
       },
     },
   },

@@ -229,7 +229,7 @@ function Picture(props: PictureProps<Shipment>) {
         x={width / 2}
         y={19}
         size={size}
-        text={`The first ${facts.leaves} leaves, with ${count(facts.perLeaf)} rows each`}
+        text={`${facts.leaves} typical leaves of ${count(Math.ceil(total / facts.perLeaf))}, with ${count(facts.perLeaf)} rows each`}
       />
       <Shelves {...props} />
       <Truck {...props} />
