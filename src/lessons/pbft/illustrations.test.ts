@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
+import type { Banks } from "../../protocols/pbft/banks.ts";
 import type { Transfer } from "../../protocols/pbft/transfer.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -167,4 +168,19 @@ test("views fail until the timeout has doubled", () => {
   expect(figure("turns", "8-slower-network", 7.3)).toMatchObject({
     facts: { turns: [late, late, { primary: "r2", timeout: 2_000_000, isLate: false }] },
   });
+});
+
+test.each([
+  ["it restarts", "at 1.6s crash r3; at 1.7s restart r3", 1.75],
+  [
+    "the signers vote in a later view",
+    "at 1.25s cut r1>r3; at 1.35s fire r1 viewTimeout; at 1.35s fire r2 viewTimeout",
+    1.95,
+  ],
+])("a bank keeps its commit seals after %s", (_, moves, seconds) => {
+  const start = "seed 1; set workload off; latency all 100ms; at 1s client c1 write x Oslo";
+  const run = play(scenario, `${start}; ${moves}`, seconds);
+  const { banks } = (figureOf(run, "banks") as Illustration<Banks>).facts;
+  expect(banks[3]).toMatchObject({ gold: "Oslo", proposal: { view: 0 } });
+  expect(banks[3]!.commits.voters).toHaveLength(3);
 });

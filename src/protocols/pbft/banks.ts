@@ -11,8 +11,8 @@ import {
   type NodeId,
   type World,
 } from "#sdk";
-import { digestOf, nameOf, type Vote } from "./messages.ts";
-import { matching, needed } from "./ordering.ts";
+import { nameOf, type Vote } from "./messages.ts";
+import { certificateOf, counted, needed } from "./ordering.ts";
 import { replicas } from "./selectors.ts";
 import { isPrimary, PREPARE_QUORUM, primaryOf, type Replica } from "./state.ts";
 
@@ -83,22 +83,9 @@ const [SHOWN, CLIENTS] = [4, 2];
 function progressOf(replica: Replica, isLab: boolean, follows = 1) {
   const { log, executed } = replica;
   const slot = isLab ? (log[executed + 1] ?? log[executed]) : log[follows];
-  const certificate = slot && replica.prepared[slot.prePrepare.seq];
-  const isCertified =
-    certificate !== undefined &&
-    certificate.view === slot?.prePrepare.view &&
-    digestOf(certificate.request) === slot.digest;
-  const votersOf = (type: Vote["type"]): NodeId[] => {
-    // A vote in a later view replaces its sender's earlier vote, but a certificate keeps its signatures.
-    if (type === "Prepare" && isCertified)
-      return Object.keys(certificate.signatures).filter(
-        (id) => id !== primaryOf(replica, certificate.view),
-      );
-    return slot ? matching(replica, type, slot) : [];
-  };
   const tally = (type: Vote["type"]): Tally => {
     const needs = needed(replica, type);
-    const voters = votersOf(type);
+    const voters = slot ? counted(replica, type, slot) : [];
     // A replica's own vote comes first, so that later ones don't push it out of the picture.
     const own = voters.filter((id) => id === replica.id);
     return { needs, voters: [...new Set([...own, ...voters])].slice(0, needs) };
@@ -114,7 +101,8 @@ function progressOf(replica: Replica, isLab: boolean, follows = 1) {
       : null,
     prepares,
     commits: tally("Commit"),
-    hasCertificate: prepares.needs > 0 && isCertified,
+    hasCertificate:
+      prepares.needs > 0 && slot !== undefined && certificateOf(replica, slot) !== null,
     executedInstead: done && done !== slot?.digest ? nameOf(done) : null,
   };
 }
@@ -212,7 +200,12 @@ export const towns = [
   honestBanks("banks", { detail: "views" }),
   honestBanks("c-and-d", { detail: "views", between: ["r2", "r3"] }),
   figureMetric("lies", (world) =>
-    banksIn(world, false, { detail: "votes", phase: "pre-prepare", isForging: true }),
+    banksIn(world, false, {
+      detail: "votes",
+      phase: "pre-prepare",
+      isForging: true,
+      hidesLiars: true,
+    }),
   ),
   honestBanks("proposals", { detail: "views", phase: "pre-prepare" }),
   honestBanks("complaints", { detail: "views", phase: "view-change" }),

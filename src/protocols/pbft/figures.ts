@@ -8,14 +8,14 @@ import {
   type World,
 } from "#sdk";
 import { nameOf, type Vote } from "./messages.ts";
-import { matching, needed } from "./ordering.ts";
+import { counted, needed } from "./ordering.ts";
 import type { Replica, Slot } from "./state.ts";
 import { replicas } from "./selectors.ts";
 
 const PHASES = ["pre-prepare", "prepares", "commits"];
 
 function tally(replica: Replica, type: Vote["type"], slot: Slot): TableCell {
-  const [has, needs] = [matching(replica, type, slot).length, needed(replica, type)];
+  const [has, needs] = [counted(replica, type, slot).length, needed(replica, type)];
   if (needs === 0) return { text: "off", state: "open" };
   const text = `${Math.min(has, needs)} of ${needs}`;
   return has >= needs ? { text, tone: "follower" } : { text, state: "open" };

@@ -106,6 +106,21 @@ export function matching(replica: Replica, type: Vote["type"], slot: Slot): Node
   });
 }
 
+/** Returns the slot's prepared certificate, unless the replica has none, or only one from an earlier view. */
+export function certificateOf({ prepared }: Replica, { prePrepare, digest }: Slot) {
+  const found = prepared[prePrepare.seq];
+  return found?.view === prePrepare.view && digestOf(found.request) === digest ? found : null;
+}
+
+/** Returns the votes to show for a phase. A finished phase keeps its votes, even if they're no longer in memory. */
+export function counted(replica: Replica, type: Vote["type"], slot: Slot): readonly NodeId[] {
+  if (type === "Commit") return slot.committedBy ?? matching(replica, type, slot);
+  const certificate = certificateOf(replica, slot);
+  if (!certificate) return matching(replica, type, slot);
+  const primary = primaryOf(replica, certificate.view);
+  return Object.keys(certificate.signatures).filter((id) => id !== primary);
+}
+
 /** Returns the number of matching votes required: 2f prepares or 2f + 1 commits. */
 export function needed(replica: Replica, type: Vote["type"]): number {
   if (type === "Commit") return ruleOn(replica, COMMIT_QUORUM) ? quorumOf(replica) : 0;
@@ -130,8 +145,11 @@ function advance(node: ReplicaNode, seq: number): void {
     multicast(node, ownVote(replica, "Commit", slot));
   }
   if (slot.phase === "committed") return;
-  if (matching(replica, "Commit", slot).length >= needed(replica, "Commit"))
-    node.assign({ log: { ...node.context.log, [seq]: { ...slot, phase: "committed" } } });
+  const committedBy = matching(replica, "Commit", slot);
+  if (committedBy.length < needed(replica, "Commit")) return;
+  node.assign({
+    log: { ...node.context.log, [seq]: { ...slot, phase: "committed", committedBy } },
+  });
 }
 
 function signaturesOf(replica: Replica, slot: Slot, backups: readonly NodeId[]): Signatures {

@@ -39,6 +39,8 @@ export interface Slot {
   readonly prePrepare: PrePrepare;
   readonly digest: string;
   readonly phase: "pre-prepared" | "prepared" | "committed";
+  /** The senders of the commits that completed the last phase. Later views and restarts erase the votes themselves. */
+  readonly committedBy?: readonly NodeId[];
 }
 
 /** The fields that survive a crash. They make a restarted replica equivalent to a slow one, so it isn't faulty. */

@@ -161,7 +161,10 @@ function Picture(picture: PictureProps<Banks>) {
   const faint = [
     ...letters.filter(isFaint),
     ...inBackground(picture).filter(({ from, to }) => doors.has(from) && doors.has(to)),
-  ].filter(({ from, to }) => !isCutting && !isCut(from, to));
+  ]
+    .filter(({ from, to }) => !isCutting && !isCut(from, to))
+    // The forger's goal depends only on the prepares that reach the second bank.
+    .filter((one) => !isForging || (one.to === banks[1]!.id && kindOf(one) === "prepare"));
   const bendOf = (from: string, to: string): number => {
     const [[x, y], [toX, toY]] = [doors.get(from)!, doors.get(to)!];
     // A letter follows a link that the learner can cut.
