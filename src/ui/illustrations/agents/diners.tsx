@@ -101,6 +101,8 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
   // On a phone, or with two rooms together, there's no space for the diners to hold menus.
   const hasMenus = height > 250 && width > 500;
+  // Two rooms show percentages, like the chips above them. A child’s “out of 100” doesn’t fit on a phone.
+  const unit = isForChild && width <= 500 ? "" : "%";
   const size = (hasMenus ? 0.6 : 0.72) * Math.min(step, row);
   return (
     <>
@@ -110,7 +112,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
           key={name}
           x={(width * (i + 0.5)) / 3}
           y={19}
-          text={`${height > 250 || isForChild ? facts[name] : `${percentagesOf(facts)[name]}%`} ${name}`}
+          text={`${height > 250 ? facts[name] : `${percentagesOf(facts)[name]}${unit}`} ${name}`}
           hue={hue}
           look={facts[name] > 0 ? "solid" : "open"}
           size={width > 500 ? 17 : 14}
