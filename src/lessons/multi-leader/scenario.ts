@@ -132,7 +132,7 @@ function namesOf(ids: readonly string[]) {
       "conflicts detected": "crossed cards found",
       Merged: "Together",
       Concurrent: "They crossed",
-      wasted: "oh no!",
+      "write lost": "oh no!",
       undecided: "maybe",
       includes: "has read",
       higher: "later",

@@ -61,7 +61,7 @@ export function formatStamp(micros: number, isForChild: boolean): string {
 
 /** Returns how far a vector's counter is from the vector's center. */
 export const counterX = ({ length }: readonly number[], index: number, isRoomy = false): number =>
-  (isRoomy ? 44 : length > 2 ? 17 : 22) * (index - (length - 1) / 2);
+  (isRoomy ? 44 : length > 2 ? 18 : 22) * (index - (length - 1) / 2);
 
 /** Draws a version vector as one colored cell per leader. A zero is hollow. */
 export function Counters({
@@ -139,10 +139,13 @@ export function List({
   );
 }
 
+/** The largest counter that fits in its cell. A lab that runs for long enough outgrows it. */
+const MAX_COUNT = 99;
+
 interface CardProps {
   readonly card: Postcard;
   readonly rule: Ocean["rule"];
-  /** The lab's vectors outgrow a card, so its cards name the leader that accepted the write. */
+  /** In the lab, a card without a vector or a timestamp names the leader that accepted the write. */
   readonly isLab?: boolean | undefined;
 }
 
@@ -162,7 +165,11 @@ export function Card({ card, rule, isLab }: CardProps) {
       </>
     );
   const hue = hueOf(value);
-  const hasVector = rule === "vectors" || (rule === "home" && isChallenge);
+  const hasVector = isLab
+    ? (rule === "vectors" || rule === "merge") &&
+      !isForChild &&
+      Math.max(...card.vector) <= MAX_COUNT
+    : rule === "vectors" || (rule === "home" && isChallenge);
   const hasStamp = isLab || hasVector || rule === "timestamps";
   return (
     <>
@@ -186,7 +193,7 @@ export function Card({ card, rule, isLab }: CardProps) {
       <Landmark place={value} y={hasStamp ? -17 : -10} size={hasStamp ? 30 : 40} />
       <Text y={hasStamp ? 8 : 25} text={value} weight={800} />
       <At y={26}>
-        {isLab && rule !== "timestamps" && (
+        {isLab && !hasVector && rule !== "timestamps" && (
           <Explained
             as="Origin: the leader that accepted this write"
             forChild="House: where this card came from"
@@ -194,7 +201,7 @@ export function Card({ card, rule, isLab }: CardProps) {
             <Text text={`(${card.by})`} size={13} hue="gray" />
           </Explained>
         )}
-        {!isLab && hasVector && <Counters vector={card.vector} />}
+        {hasVector && <Counters vector={card.vector} />}
         {rule === "timestamps" && (
           <Explained as="Timestamp: the clock’s time when a leader accepted this write">
             <Text

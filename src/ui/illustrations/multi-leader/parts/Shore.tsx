@@ -164,14 +164,14 @@ export function Building({ site, rule, hue, time, isHidden, isLab, isSingle }: B
 const STAMPS = {
   kept: null,
   contested: { text: "undecided", hue: "warning" },
-  replaced: { text: "old plan", hue: "gray" },
-  lost: { text: "wasted", hue: "bad" },
+  replaced: { text: "replaced", hue: "gray" },
+  lost: { text: "write lost", hue: "bad" },
 } as const;
 
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
   contested: "Undecided: this write is one of two siblings, so someone has to choose",
-  replaced: "Old plan: replaced by a leader that had already seen it, so not a conflict",
-  lost: "Wasted: the app said “done,” but this write was silently dropped",
+  replaced: "Replaced: a leader saw this write before it accepted a newer one, so nothing was lost",
+  lost: "Write lost: the app said “done,” but this write was silently dropped",
 };
 
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */
