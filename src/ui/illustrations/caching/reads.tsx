@@ -106,12 +106,15 @@ function Picture(props: PictureProps<Thousand>) {
           )}
         </At>
       ))}
-      <Chip
-        x={6 + box.width / 2}
-        {...label}
-        text={`${hits < 995 ? Math.round(hits / 10) : hits / 10}% hits`}
-        hue="good"
-      />
+      {/* When two runs are compared, the hit rate is next to each title. */}
+      {isTall && (
+        <Chip
+          x={6 + box.width / 2}
+          {...label}
+          text={`${hits < 995 ? Math.round(hits / 10) : hits / 10}% hits`}
+          hue="good"
+        />
+      )}
       <Chip x={width - 6 - box.width / 2} {...label} text={`${queries} queries`} hue="purple" />
       {isTall && <Panel x={4} y={0.725 * height} width={width - 8} height={0.265 * height} />}
       {isTall && <Waits {...props} />}

@@ -80,14 +80,16 @@ export function Route({ hops, messages, portOf, isWide }: Props) {
         if (progress < (dish && type !== "Updated" ? place + 0.3 : place - 0.2)) return null;
         const [x, y] = along(start, end, place);
         const name = isLevel && !isWide ? "" : ` ${NAMES[type][Number(isForChild)]}`;
-        const hasDish = isWide && progress === 1 && dish && type !== "Updated" && type !== "Put";
+        // A web server shows the dish that it wrote, so its arrow doesn't need one.
+        const isWrite = type === "Put" || (type === "Update" && !isLevel);
+        const hasDish = isWide && progress === 1 && dish && type !== "Updated" && !isWrite;
         return (
           <At key={id} x={x} y={y}>
             {hasDish && (
               <Dish
                 dish={dish}
                 size={38}
-                x={isLevel ? 0 : type === "Row" ? 68 : type === "Update" ? -58 : 50}
+                x={isLevel ? 0 : type === "Row" ? 68 : 50}
                 y={isLevel ? -30 : type === "Row" ? 8 : isFlat ? -10 : -3}
               />
             )}
