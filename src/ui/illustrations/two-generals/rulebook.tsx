@@ -136,7 +136,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const { left, size, font, rows, row } = layout;
   const column = (width - left - 6) / NIGHTS.length;
   const xOf = (night: number) => left + night * column;
-  const isSolved = found.length === Object.keys(DEAD_ENDS).length;
+  const ways = Object.keys(DEAD_ENDS).length;
+  const isSolved = found.length === ways;
   const toggle = (i: number): void => {
     const next = rules.with(i, !rules[i]);
     const end = deadEndOf(next);
@@ -159,6 +160,12 @@ function Picture({ width, height }: PictureProps<null>) {
           size={font}
         />
       </g>
+      <Text
+        x={left / 2 + 1}
+        y={0.88 * height}
+        text={`Ways:\n${found.length} of ${ways}`}
+        size={font}
+      />
       {NIGHTS.map(([name, fate], night) => {
         const { emblem, text, isBad } = outcomeOf(night, rules);
         return (

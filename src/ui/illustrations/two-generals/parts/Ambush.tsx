@@ -24,7 +24,9 @@ const DAWNS = [2_500_000, 3_500_000, 5_500_000];
 /** The longest trip that final-challenge.md offers. */
 const LONGEST = 1_600_000;
 /** The height of the roadblock's row, and the distance to each next row. */
-const [ROAD, PITCH] = [21, 26];
+const [ROAD, PITCH] = [21, 23];
+/** The height of the time axis, and the seconds that it labels. */
+const [AXIS, SECONDS] = [102, [1, 2, 3, 4, 5, 6]];
 /** Each general's trips have the color of that general's shirt. */
 const HUES = ["cyan", "indigo"] as const;
 
@@ -50,14 +52,14 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
     <>
       <rect
         x={xOf(dawn)}
-        y={-11}
+        y={-10}
         width={right - xOf(dawn)}
-        height={22}
+        height={20}
         style={{ fill: SCENERY.dawn }}
       />
-      <path d={`M${xOf(dawn)} -12 v24`} strokeWidth={3} style={{ stroke: color("orange") }} />
+      <path d={`M${xOf(dawn)} -10 v20`} strokeWidth={3} style={{ stroke: color("orange") }} />
       {deadline < dawn && (
-        <path d={`M${xOf(deadline)} -13 v26`} strokeWidth={3} style={{ stroke: color("bad") }} />
+        <path d={`M${xOf(deadline)} -11 v22`} strokeWidth={3} style={{ stroke: color("bad") }} />
       )}
       {room > 42 && (
         <Text
@@ -134,7 +136,13 @@ export function Ambush(props: PictureProps<Valley>) {
   const xOf = (at: number) => left + (width - left - 12) * Math.min(1, (at - dusk) / SPAN);
   return (
     <>
-      <Panel x={6} y={6} width={width - 12} height={110} />
+      <Panel x={6} y={6} width={width - 12} height={116} />
+      {SECONDS.map((second) => (
+        <At key={second} x={xOf(second * 1e6)} y={AXIS}>
+          <path d="M0 0 v3" strokeWidth={1.5} style={{ stroke: color("gray") }} />
+          <Text y={11} text={`${second} s`} hue="gray" size={13} />
+        </At>
+      ))}
       <Text
         x={14}
         y={ROAD}
@@ -161,7 +169,7 @@ export function Ambush(props: PictureProps<Valley>) {
           <Round {...{ round, trips, dusk, closes, xOf }} />
           {!isPlanning && at === dawn && time > dusk && (
             <path
-              d={`M${left} 12 H${xOf(Math.min(time, dawn))}`}
+              d={`M${left} 11 H${xOf(Math.min(time, dawn))}`}
               strokeWidth={3}
               style={{ stroke: color("orange") }}
             />
