@@ -77,6 +77,13 @@ test.each([
   expect(airportAt(run, 1.3).readsAnywhere).toBe(expected);
 });
 
+test("the repair exercise marks the removed tail, and shows no lease", () => {
+  const run = play(scenario, "at 1s cut n3-master", 6);
+  expect(figureOf(run, "repair")).toMatchObject({
+    facts: { boards: [{}, { isReplaced: false }, { isReplaced: true, lease: null }] },
+  });
+});
+
 test("the lab marks a tail that the master replaced without its knowledge", () => {
   const replacedAt = (seconds: number) => {
     const run = play(scenario, "at 3s cut n3-master", seconds);

@@ -49,7 +49,7 @@ export interface Board {
   readonly id: NodeId;
   /** The position that the server believes it has. */
   readonly role: string;
-  /** Whether the master has removed a server that hasn't found out. Only the lab shows this. */
+  /** Whether the master has removed a server that hasn't found out. Only the lab and `repair` show this. */
   readonly isReplaced: boolean;
   readonly isDown: boolean;
   readonly committed: Version | null;
@@ -231,6 +231,21 @@ export const airport = airportOf("airport");
 /** Keeps CRAQ's labels in a run where a server answers without checking. */
 export const craqAirport = airportOf("craq-airport", { hasVersions: true });
 export const labAirport = airportOf("lab-airport", { isLab: true });
+
+/** Labels a removed server by the master's decision, and leaves out leases, which the lesson teaches later. */
+export const repair: typeof airport = {
+  ...airport,
+  id: "repair",
+  figure(heard, world): Illustration<Airport> {
+    const picture = airport.figure!(heard, world) as Illustration<Airport>;
+    const boards = picture.facts.boards.map((board) => ({
+      ...board,
+      isReplaced: !picture.facts.chain.includes(board.id),
+      lease: null,
+    }));
+    return { ...picture, facts: { ...picture.facts, boards } };
+  },
+};
 
 export const countdowns: typeof airport = {
   ...airport,

@@ -90,7 +90,7 @@ function Picture({
           style={{ fill: "none", stroke: tint("indigo", 0.35) }}
         />
       )}
-      {isTall && isOpen && waiting > 0 && (
+      {isTall && isOpen && (waiting > 0 || isChallenge) && (
         <path
           d={`M${lastDesk} ${counter + 20} V${front + 0.3 * person} H${0.07 * width} V${back + 0.3 * person} H${0.94 * width}`}
           strokeWidth={0.5 * person}

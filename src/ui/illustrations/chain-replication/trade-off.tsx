@@ -98,7 +98,7 @@ function Design({ ids, isChain, reach }: DesignProps) {
 
 function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>) {
   const size = width > 500 ? 20 : 14;
-  return [false, true].map((isChain, i) => (
+  const halves = [false, true].map((isChain, i) => (
     <At key={i} x={width * (0.25 + 0.5 * i)}>
       <Scenery
         x={2 - width / 4}
@@ -107,7 +107,6 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
         rx={12}
         fill={SCENERY.wall}
       />
-      {!isChain && <ExampleTag y={46} size={13} />}
       <Text y={20} text={isChain ? "Chain" : "Primary-backup"} size={size + 4} />
       <At y={0.485 * height}>
         <Design ids={ids} isChain={isChain} reach={width > 500 ? 126 : 74} />
@@ -126,6 +125,12 @@ function Picture({ facts: ids, width, height }: PictureProps<readonly string[]>)
       />
     </At>
   ));
+  return (
+    <>
+      {halves}
+      <ExampleTag x={width / 2} y={50} size={13} />
+    </>
+  );
 }
 
 export default {

@@ -1,7 +1,9 @@
 /** This file draws the links between the departure boards. */
 import {
+  along,
   Arrow,
   At,
+  color,
   Link,
   Text,
   useEnvironment,
@@ -15,6 +17,30 @@ const MAX_LABEL = 10;
 
 const isBetween = (a: string, b: string) => (one: Traveler) =>
   (one.from === a && one.to === b) || (one.from === b && one.to === a);
+
+interface CutArcProps {
+  readonly a: string;
+  readonly b: string;
+  readonly from: Point;
+  readonly to: Point;
+  readonly bend: number;
+}
+
+/** Draws a cut link to a removed server. Its scissors are off center, clear of the middle server's wire to Alice. */
+function CutArc({ a, b, from, to, bend }: CutArcProps) {
+  const points = [0, 0.1, 0.2, 0.3, 0.4, 0.5].map((t) => along(from, to, t, bend));
+  return (
+    <>
+      <polyline
+        points={points.join(" ")}
+        strokeWidth={2}
+        strokeDasharray="3 6"
+        style={{ fill: "none", stroke: color("bad") }}
+      />
+      <Link a={a} b={b} from={points.at(-1)!} to={to} bend={bend / 4} />
+    </>
+  );
+}
 
 /** Draws an arrow from each board to its successor, and any other link that carries a message or can be cut. */
 export function ChainLinks({ scene }: SceneProps) {
@@ -31,10 +57,10 @@ export function ChainLinks({ scene }: SceneProps) {
         .filter(isBetween(a, b))
         .filter(({ fate }) => fate !== "lost" || (isNext && hasStaff))
         .filter(({ label, fate }) => !(hasTrack && fate === "flying" && label.startsWith("ack")));
-      // A cut link stays in the picture, unless the partition line stands in for it or it's an arc to a removed server.
+      // A cut link stays in the picture, unless the partition line stands in for it.
       const isSplit =
         isCutEitherWay(a, b) &&
-        (skipped === 0 || (hasStaff && chain.includes(a) && chain.includes(b))) &&
+        (skipped === 0 || hasStaff) &&
         (!hasStaff || (!hasPartition && !isLab && deciding === null));
       if (!isNext && !isSplit && own.length === 0 && !actionOn({ type: "link", from: a, to: b }))
         return null;
@@ -66,6 +92,8 @@ export function ChainLinks({ scene }: SceneProps) {
         to: [xOf(b) - inset, y] as Point,
         bend,
       };
+      if (isSplit && skipped > 0 && !(chain.includes(a) && chain.includes(b)))
+        return <CutArc key={a + b} a={a} b={b} {...ends} />;
       return (
         <g key={a + b}>
           {isNext && !isCut(a, b) && <Arrow {...ends} width={isLarge ? 6 : 4} gap={2} />}
