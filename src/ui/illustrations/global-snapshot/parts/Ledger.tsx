@@ -38,7 +38,7 @@ export function Sum({ facts: { audit, banks, missedGoal }, size, isInline = fals
   const text = `${terms.join(" + ")} = ${total ?? "?"}`;
   const { measure, isChallenge } = useEnvironment();
   const extra = (total ?? money) - money;
-  // In the final challenge, the learner is the one hiding coins, so a right total is a loss.
+  // In the final challenge, the learner is the one hiding coins, so a right total is a loss. Only the verdict is red.
   const [right, wrong] = isChallenge ? (["bad", "purple"] as const) : (["good", "bad"] as const);
   const hue = total === null ? "purple" : extra === 0 || missedGoal ? right : wrong;
   const [missing, surplus] =
@@ -56,7 +56,7 @@ export function Sum({ facts: { audit, banks, missedGoal }, size, isInline = fals
         text={text}
         width={measure(text, size) + size}
         size={size}
-        hue={hue}
+        hue={isChallenge && hue === right ? "gray" : hue}
         look={total === null ? "soft" : "solid"}
       />
       {isInline ? (
@@ -262,8 +262,11 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         const share = control ? markerShare : coinShare;
         const [x, y] = along(from, to, share);
         const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
+        // A role-play asks about the messages in flight, so the delivered ones fade.
+        const isPast = only !== null && receipt !== null;
+        const isAside = control && facts.view === "close-up" && !hasMarkers;
         return (
-          <g key={i} opacity={control && facts.view === "close-up" && !hasMarkers ? 0.45 : 1}>
+          <g key={i} opacity={isPast ? 0.3 : isAside ? 0.45 : 1}>
             <Arrow
               from={from}
               to={to}

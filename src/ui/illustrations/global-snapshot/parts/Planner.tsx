@@ -29,7 +29,9 @@ interface PlannerProps extends PictureProps<Town> {
 export function Planner({ facts: { banks }, photoTimes, width, height }: PlannerProps) {
   const { dialFor } = useEnvironment();
   const zoom = width < 500 || height < 250 ? 1 : 1.4;
-  const [w, h, band] = [width / zoom, height / zoom, 32];
+  const isTall = height >= 250;
+  const axis = isTall ? 22 : 0;
+  const [w, h, band] = [width / zoom, height / zoom - axis, 32];
   const [left, right] = [62, w - 10];
   const xOf = (at: number) => left + ((right - left) * (at - FROM)) / (TO - FROM);
   const yOf = (i: number) => band + 40 + (i * (h - band - 80)) / (banks.length - 1);
@@ -45,7 +47,8 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
     const { delay } = banks[receiver]!.inlets.find(({ from }) => from === id)!;
     const at = (option: number): Point => [xOf(timeOf(option)), yOf(sender)];
     const to: Point = [xOf(timeOf(dial.value) + delay), yOf(receiver)];
-    return [{ setting, at, from: at(dial.value), to, stops: dial.stops.map(at) }];
+    const ticks = dial.stops.map((option) => ({ x: at(option)[0], text: dial.format(option) }));
+    return [{ setting, at, from: at(dial.value), to, stops: dial.stops.map(at), ticks }];
   });
   return (
     <>
@@ -55,6 +58,13 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
         <Text x={w - 9} y={band / 2} anchor="end" text="after it →" size={15} />
         <rect y={band} width={w} height={h - band} style={{ fill: SCENERY.paper }} />
         <polygon points={`0,${band} ${edge} 0,${h}`} style={{ fill: tint("purple", 0.26) }} />
+        {isTall &&
+          payments[0]?.ticks.map(({ x, text }) => (
+            <At key={text} x={x}>
+              <path d={`M0 ${yOf(0)} V${h}`} strokeDasharray="2 5" style={{ stroke: FAINT }} />
+              <Text y={h + axis / 2} text={text} size={13} />
+            </At>
+          ))}
         <polyline
           points={edge}
           strokeWidth={2.5}
@@ -68,6 +78,16 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
           </At>
         ))}
         <Chip x={cut[0]![0]} y={yOf(0) - 25} text="photo" hue="purple" size={13} />
+        {isTall && (
+          <Chip
+            x={cut[1]![0]}
+            y={yOf(1) - 25}
+            anchor={cut[0]![0] < cut[1]![0] ? "start" : "end"}
+            text="photo"
+            hue="purple"
+            size={13}
+          />
+        )}
         <Chip x={cut.at(-1)![0]} y={h - 15} text="photo" hue="purple" size={13} />
         {payments.map(({ setting, from, to, stops }) => (
           <g key={setting}>
