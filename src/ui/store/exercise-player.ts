@@ -65,7 +65,10 @@ export class ExercisePlayer {
     private readonly toy: ToyPlayer,
   ) {
     const { lab, state } = session;
-    this.#starter = new ExerciseStarter(() => lab.playbackControls.play());
+    this.#starter = new ExerciseStarter(
+      () => lab.playbackControls.play(),
+      (isStarting) => state.setState({ isStarting }),
+    );
     lab.interventions.adaptWith((line, isPending) => {
       if (this.#isRepeat(line, isPending)) return Promise.resolve(null);
       if (line === UNDO_PARTITION && this.#canRedrawPartition)

@@ -22,6 +22,21 @@ test("a run that needs a move right away waits for it, and then starts", () => {
   expect(play).toHaveBeenCalledOnce();
 });
 
+test("a jump along the timeline ends the countdown until the next move", () => {
+  const [play, onCountdown] = [vi.fn<() => void>(), vi.fn<(isRunning: boolean) => void>()];
+  const starter = new ExerciseStarter(play, onCountdown);
+  const task = { ...TEXT, solution: ["at 1s crash n1", "at 2s crash n2"], pace: null };
+  starter.arm(task, 1_000_000);
+  starter.moved(1);
+  expect(onCountdown).toHaveBeenLastCalledWith(true);
+  starter.waitForMove(task);
+  expect(onCountdown).toHaveBeenLastCalledWith(false);
+  vi.advanceTimersByTime(60_000);
+  expect(play).not.toHaveBeenCalled();
+  starter.moved(2);
+  expect(onCountdown).toHaveBeenLastCalledWith(true);
+});
+
 test("a run whose move comes later starts without one", () => {
   const { play } = armed("at 3s crash n1");
   vi.advanceTimersByTime(5_000);

@@ -38,7 +38,11 @@ export class ExerciseStarter {
   /** The latest task that was opened. Another attempt at it needs no time for reading. */
   #read: Task | null = null;
 
-  constructor(private readonly play: () => void) {}
+  /** @param onCountdown Reports whether the run is now due to start without another move. */
+  constructor(
+    private readonly play: () => void,
+    private readonly onCountdown: (isRunning: boolean) => void = () => {},
+  ) {}
 
   /** Prepares to start a run that is paused at `now`, in simulated µs. */
   arm(task: Task, now: number): void {
@@ -66,9 +70,11 @@ export class ExerciseStarter {
   }
 
   cancel(): void {
+    const wasRunning = this.#timer !== undefined;
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#task = null;
+    if (wasRunning) this.onCountdown(false);
   }
 
   #startIn(delay: number): void {
@@ -77,5 +83,6 @@ export class ExerciseStarter {
       this.cancel();
       this.play();
     }, delay);
+    this.onCountdown(true);
   }
 }

@@ -82,6 +82,8 @@ export interface LessonPlayerState extends Position {
   readonly challenge: ChallengePlayer | null;
   /** Whether the exercise's run will start without the learner pressing Play. */
   readonly startsItself: boolean;
+  /** Whether that start is already counting down. Otherwise, it waits for the learner's next move. */
+  readonly isStarting: boolean;
   /** The exercise in progress, or null if there is none. */
   readonly exercise: {
     readonly status: AttemptStatus | null;
@@ -135,6 +137,7 @@ export class LessonSession {
     toy: null,
     isToyBusy: false,
     startsItself: false,
+    isStarting: false,
     scene: 0,
     part: 0,
     moving: false,

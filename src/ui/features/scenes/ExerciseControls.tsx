@@ -20,7 +20,7 @@ export function ExerciseControls() {
   const lab = useLab();
   const tap = useTap();
   const player = useLessonPlayer();
-  const { lesson, scene, exercise, startsItself } = useStore(player.state);
+  const { lesson, scene, exercise, startsItself, isStarting } = useStore(player.state);
   const { status = null, isShown, began = 0 } = exercise ?? {};
   const task = lesson?.scenes[scene]?.turn;
   const { hints, forecast, tools, acts = 0, isUntimed } = task ?? {};
@@ -56,9 +56,9 @@ export function ExerciseControls() {
         ? "Running. A new move restarts the run."
         : "Running. You can act at any time.";
     if (hasEveryMove && !child)
-      return startsItself ? "Starting in a moment." : "Press Play to see what happens.";
+      return isStarting ? "Starting in a moment." : "Press Play to see what happens.";
     if (status?.actions && !child)
-      return startsItself
+      return isStarting
         ? "Starting in a moment. You can make another move."
         : "Make another move, or press Play.";
     if (child) return startsItself ? "Go ahead and try!" : "Try something, and then press Play.";
