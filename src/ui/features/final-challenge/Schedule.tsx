@@ -25,13 +25,16 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
   const chosen = optionsOf(challenge, plan);
   const timed = [...challenge.questions.entries()].filter(([, { isTimed }]) => isTimed);
   const parked = timed.flatMap(([, { options }]) => options).find((o) => moveTimeOf(o) === null);
+  const noun = timed.every(([, { label }]) => label.startsWith("Crash ")) ? "crash" : "move";
   const axis = axisOf(challenge);
   const length = parked ? width - PARKING_WIDTH : width;
   const xOf = (time: number | null): number =>
     time === null ? width - PARKING_WIDTH / 2 : length * shareOf(axis, time);
   return (
     <div className={styles.schedule} role="group" aria-label="Schedule">
-      <p className={styles.hint}>Drag {timed.length > 1 ? "each move" : "the move"} to a time.</p>
+      <p className={styles.hint}>
+        Drag {timed.length > 1 ? "each" : "the"} {noun} to a time.
+      </p>
       <div ref={box} className={styles.axis} aria-hidden="true">
         {timeTicks(axis.from, axis.to, Math.min(MAX_TICKS, length / TICK_SPACING)).map(
           ({ at, text }) => (
@@ -48,7 +51,7 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
         <Playhead axis={axis} length={length} />
       </div>
       {markRows(challenge.rounds).map(({ round, marks }) => {
-        const title = round === null ? "Every round" : challenge.rounds[round]!.title;
+        const title = round === null ? "Events in every round" : challenge.rounds[round]!.title;
         const placed = placeMarks(marks, axis, length, width);
         const lines = 1 + Math.max(...placed.map(({ line }) => line));
         return (
