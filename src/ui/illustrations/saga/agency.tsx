@@ -42,6 +42,12 @@ function Backdrop(props: PictureProps<Agency>) {
 const painted = (message: PictureProps<Agency>["messages"][number]) =>
   message.label.startsWith("book") ? { ...message, value: "2" } : message;
 
+/** Says that a message's ID names a trip, because a bare “A1” looks like a step, such as T1. */
+const spelledOut = (message: PictureProps<Agency>["messages"][number]) => ({
+  ...message,
+  label: message.label.replace(/\b[AB]\d+\b/, "trip $&"),
+});
+
 interface WiresProps extends PictureProps<Agency> {
   readonly side: number;
   /** Both agents' lines are drawn first, so that they pass under every message. */
@@ -54,9 +60,12 @@ function Wires({ side, layer, ...props }: WiresProps) {
   const { desks, clients, deskTop, deskWidth, person, ground, scale, xOf, isNarrow, isContest } =
     layoutOf(props);
   const { id, client } = facts.agents[side]!;
-  const { isCutEitherWay, isForChild, isPlanning, plan } = useEnvironment();
+  const { isCutEitherWay, isForChild, isPlanning, plan, you } = useEnvironment();
+  // A role-play quotes the short labels, and a crowded picture has no room for longer ones.
+  const isSpelledOut = !isForChild && you === null && !isContest && facts.stops.length <= 3;
   const own = props.messages
     .map(painted)
+    .map((message) => (isSpelledOut ? spelledOut(message) : message))
     .filter(
       ({ from, to, fate }) =>
         (from === id || to === id) &&

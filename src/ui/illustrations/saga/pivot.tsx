@@ -1,6 +1,7 @@
 /** A what-if: the learner reorders a trip's steps and sees the worst that could happen. */
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { Cheer } from "../kit/Cheer.tsx";
+import { Grab, type Drag } from "../kit/Grab.tsx";
 import {
   Arrow,
   At,
@@ -99,17 +100,19 @@ function Picture(props: PictureProps<boolean>) {
   const worst = worstCase(order);
   const scale = width > 500 ? 1.55 : 1;
   const xOf = (place: number): number => width * (0.133 + 0.245 * place);
+  const move = (step: Step, place: number): void =>
+    setChosen((all) => all.filter((one) => one !== step).toSpliced(place, 0, step));
+  /** The place that the card in the learner's hand started from. */
+  const origin = useRef<number | null>(null);
+  const carry = (step: Step, { offset: [dx] }: Drag): void => {
+    origin.current ??= order.indexOf(step);
+    move(step, Math.max(0, origin.current + Math.round(dx / (xOf(1) - xOf(0)))));
+  };
   const dialOf = (step: Step) =>
     createDial(
       `${step.name}’s place`,
       [0, 1, 2, 3],
-      [
-        order.indexOf(step),
-        (place) =>
-          Promise.resolve(
-            setChosen((all) => all.filter((one) => one !== step).toSpliced(place, 0, step)),
-          ),
-      ],
+      [order.indexOf(step), (place) => Promise.resolve(move(step, place))],
       (place) => `T${place + 1}`,
     );
   return (
@@ -155,6 +158,21 @@ function Picture(props: PictureProps<boolean>) {
                 : "★ Whoever says no,\nI lose nothing!"
             }
           />
+          {STEPS.map((step) => (
+            <Grab
+              key={step.name}
+              onMove={(drag) => carry(step, drag)}
+              onEnd={() => void (origin.current = null)}
+            >
+              <rect
+                x={xOf(order.indexOf(step)) - 44 * scale}
+                y={0.61 * height - 60 * scale}
+                width={88 * scale}
+                height={124 * scale}
+                fill="transparent"
+              />
+            </Grab>
+          ))}
           {STEPS.map((step) => (
             <Thumb
               key={step.name}
