@@ -107,17 +107,29 @@ function Picture({ width, height }: PictureProps<null>) {
   const icon = isWide ? 44 : isForChild ? 42 : 28;
   const [pitch, button] = [(width - 8) / 4, isWide ? 54 : 44];
   const target = event === "update" ? "pay" : event === "scale" ? "stock" : null;
-  /** Draws what a part of the store is doing. A declined order leaves a reservation only among the services. */
+  /** Draws what a part of the store is doing. Among the services, undoing a declined order is a separate step. */
   const contents = (id: string, emblem: string, isAlone: boolean) =>
     event === "decline" && id === "pay" ? (
       <Chip text="declined" hue="bad" look="solid" size={label} />
+    ) : event === "decline" && id === "stock" && isAlone ? (
+      <>
+        <Chip
+          y={-0.14 * part.height}
+          text="1. reserved"
+          hue="warning"
+          look="solid"
+          size={isWide ? 14 : 13}
+        />
+        <Chip
+          y={0.14 * part.height}
+          text="2. released"
+          hue="good"
+          look="solid"
+          size={isWide ? 14 : 13}
+        />
+      </>
     ) : event === "decline" && id === "stock" ? (
-      <Chip
-        text={isAlone ? "reserved" : "released"}
-        hue={isAlone ? "warning" : "good"}
-        look="solid"
-        size={label}
-      />
+      <Chip text="released" hue="good" look="solid" size={label} />
     ) : (
       <Emblem
         name={event === "update" && (!isAlone || id === target) ? "construction" : emblem}
