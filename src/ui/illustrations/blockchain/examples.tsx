@@ -107,7 +107,7 @@ const SHARES = [10, 15, 20, 25, 30, 35, 40, 45];
 
 /** Compares what Mallory earns in the long run with and without hiding blocks. */
 function Earnings({ width, height }: Area) {
-  const [share, setShare] = useState(20);
+  const [share, setShare] = useState(40);
   const earned = Math.round(100 * selfishShare(share / 100));
   const size = width > 500 ? 18 : 13;
   return (

@@ -77,7 +77,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
       <At x={0.82 * width} y={height / 2}>
         <Chip
           y={-0.28 * height}
-          text={isForChild ? "Start with 00\nto win!" : "Target: a hash\nbelow 0100 wins"}
+          text={isForChild ? "Start with 00\nto win!" : "Target: a hash\nbelow 100 wins"}
           hue="good"
           size={font}
         />
