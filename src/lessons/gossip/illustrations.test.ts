@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Crowd, Venues } from "../../protocols/epidemic/crowd.ts";
+import type { Crowd, Rounds, Venues } from "../../protocols/epidemic/crowd.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -30,6 +30,14 @@ test("the count doubles at first, and the last fan hears in round 8", () => {
   expect(figureOf(play(scenario, "1-one-tells-one.txt", 5.4), "stragglers")).toMatchObject({
     facts: { informed: [1, 2, 4, 8, 13, expect.any(Number), 19, 19, 20] },
   });
+});
+
+test("in the race, pull starts later than push and finishes sooner", () => {
+  const [push, pull] = ["3-toy-push.txt", "3-race-pull.txt"].map(
+    (run) => (figureOf(play(scenario, run, 7), "race") as Illustration<Rounds>).facts.informed,
+  );
+  expect(pull![1]).toBeLessThan(push![1]!);
+  expect(pull!.length).toBeLessThan(push!.length);
 });
 
 test("the lab's picture counts only the running fans that have the newest update", () => {

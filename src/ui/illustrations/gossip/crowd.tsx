@@ -104,8 +104,8 @@ function Trace({ call, isNamed, isCramped, ...path }: TraceProps) {
           />
         </>
       ) : (
-        <g opacity={0.42}>
-          <Arrow {...path} width={1.5} />
+        <g opacity={0.8}>
+          <Arrow {...path} width={2} />
         </g>
       );
     case "repair":

@@ -30,13 +30,17 @@ const CROWDS = [
 const MAX_ROUNDS = 80;
 const STOPS = Array.from({ length: MAX_ROUNDS / 2 }, (_, i) => 2 * (i + 1));
 const AUDIENCE = 9;
+/** The most fans that a bet of log₂ N + ln N rounds leaves waiting. */
+const NEAR_MISS = 2;
 
 /** Returns what the fans say once the show starts. */
 function reactionTo(verdict: Verdict | null, missing: number, name: string): string {
   if (verdict === null) return `${name} fans! When\ncan the show start?`;
   if (verdict === "right") return "Everyone made it,\nright on time!";
   if (verdict === "late") return "Boo! We all got\nhere a while ago.";
-  return `Wait! ${missing.toLocaleString("en-US")}\nstill ${missing === 1 ? "hasn’t" : "haven’t"} heard.`;
+  if (missing <= NEAR_MISS)
+    return `So close! Just ${missing} to go.\nlog₂ N + ln N is only\nan estimate.`;
+  return `Wait! ${missing.toLocaleString("en-US")}\nstill haven’t heard.`;
 }
 
 interface BarProps {

@@ -25,6 +25,7 @@ type Props = PictureProps<Crowd>;
 
 /** The riders, in an order that keeps their comparisons from crossing. */
 const RIDERS = ["n20", "n19", "n16", "n18", "n17"];
+const QUESTIONS = new Set(["any news?", "compare"]);
 const crosses = ({ from, to }: Pick<Call, "from" | "to">) =>
   RIDERS.includes(from) !== RIDERS.includes(to);
 
@@ -129,6 +130,34 @@ function Crossings(props: Props & { readonly calls: readonly Call[]; readonly is
   );
 }
 
+/** Draws the questions that a waiting rider asks another rider, as arcs over the train. */
+function Asides(props: Props) {
+  const { facts, messages, height } = props;
+  const isWaiting = (id: string) => facts.fans.some((fan) => fan.id === id && !fan.news);
+  const asides = messages.filter(
+    ({ from, to, label }) =>
+      RIDERS.includes(from) && RIDERS.includes(to) && isWaiting(from) && QUESTIONS.has(label),
+  );
+  return [...new Map(asides.map((one) => [one.from, one])).values()].map(
+    ({ id, from, to, label, progress }) => {
+      const [start, end] = [portOf(from, props), portOf(to, props)];
+      return (
+        <Arrow
+          key={id}
+          from={start}
+          to={end}
+          gap={10}
+          bend={0.13 * height * Math.sign(end[0] - start[0])}
+          hue="orange"
+          width={2.5}
+          progress={progress}
+          label={label}
+        />
+      );
+    },
+  );
+}
+
 function streetTalkOf({ fans }: Crowd, latest: Call | undefined): string {
   if (latest?.result === "repair") return "Let’s compare everything… You missed this!";
   if (latest?.result === "asked") return "Nothing new to tell.";
@@ -164,9 +193,7 @@ function Picture(props: Props) {
       {isCutOff && (
         <Chip x={width / 2} y={0.5 * height} text="No signal" hue="bad" look="solid" size={font} />
       )}
-      {latest?.result === "asked" && (
-        <Bubble x={portOf(RIDERS[0]!, props)[0]} y={0.63 * height} text="Any news?" size={font} />
-      )}
+      {!isCutOff && <Asides {...props} />}
       {facts.fans.map((fan) => (
         <At
           key={fan.id}
