@@ -75,14 +75,14 @@ test("only D is in both Alice's majority and Bob's", () => {
 
 test("the race times both arrivals at E from Alice's write", () => {
   expect(figureOf(play(scenario, "8-toy-ap.txt", 2.6), "distances")).toMatchObject({
-    facts: { wasStale: true, race: { saved: 14, write: 203, read: 112 }, lead: -91 },
+    facts: { wasStale: true, race: { write: 203, read: 112 }, lead: -91 },
   });
 });
 
-test("Park reaches A in 14 ms in CP mode too", () => {
-  expect(figureOf(play(scenario, "8-toy-cp.txt", 2.6), "distances")).toHaveProperty(
-    "facts.race.saved",
-    14,
+test("of Bob's majority, only D had Park when it answered", () => {
+  expect(figureOf(play(scenario, "8-a-majority-first.txt", 2.5), "town")).toHaveProperty(
+    "facts.counts.c2.had",
+    { n2: "Zoo", n4: "Park", n5: "Zoo" },
   );
 });
 

@@ -291,7 +291,7 @@ export const scenario = lesson({
     refusing: "says sorry",
     Saved: "Picked",
     Saving: "Picking",
-    "until next read": "a plan was lost",
+    "not for long": "a plan was lost",
     majority: "enough",
     version: "note",
     request: "turn",

@@ -13,6 +13,7 @@ import {
   type Micros,
   type NodeId,
   type NodeState,
+  type Siblings,
   type VisualMetric,
   type World,
 } from "#sdk";
@@ -31,6 +32,8 @@ export interface Count {
   readonly phase: "query" | "store";
   readonly isWrite: boolean;
   readonly heard: readonly NodeId[];
+  /** The value that each replica had when it answered the query. */
+  readonly had: Readonly<Record<NodeId, string | undefined>>;
   readonly isRefused: boolean;
 }
 
@@ -73,7 +76,7 @@ const countReply =
   (phase: Count["phase"]) =>
   (
     counts: Counts,
-    reply: { client: NodeId; op: number },
+    reply: { client: NodeId; op: number; versions?: Siblings },
     { peer }: { peer: NodeId },
     world: World,
   ) => {
@@ -81,7 +84,9 @@ const countReply =
     if (count?.op !== reply.op || count.phase !== phase || count.heard.includes(peer))
       return counts;
     if (count.isRefused || 2 * count.heard.length > replicas.names(world).length) return counts;
-    return { ...counts, [reply.client]: { ...count, heard: [...count.heard, peer] } };
+    const newest = reply.versions?.[0];
+    const had = newest ? { ...count.had, [peer]: formatValue(newest.value) } : count.had;
+    return { ...counts, [reply.client]: { ...count, heard: [...count.heard, peer], had } };
   };
 
 const majorities = defineMetric<Counts>({
@@ -93,7 +98,8 @@ const majorities = defineMetric<Counts>({
       Query(counts, { client, op }, { node }, world) {
         if (counts[client]?.op === op) return counts;
         const isWrite = replicas.getContext(world.node(node))?.current?.request.f === "write";
-        const count: Count = { op, phase: "query", isWrite, heard: [node], isRefused: false };
+        const had = { [node]: copyIn(world.node(node)).values[0] };
+        const count: Count = { op, phase: "query", isWrite, heard: [node], had, isRefused: false };
         return { ...counts, [client]: count };
       },
       Store(counts, { client }, { node }) {
@@ -208,8 +214,6 @@ const wires: VisualMetric<readonly [TownState, Wires["route"]]> = {
 /** When Alice's latest write and Bob's read reached his replica in AP mode, in whole ms since she sent the write. */
 interface Race {
   readonly began: Micros;
-  /** When the write reached her own replica. */
-  readonly saved: number | null;
   readonly write: number | null;
   readonly read: number | null;
 }
@@ -223,15 +227,11 @@ const finish =
 
 const race = defineMetric<Race>({
   id: "race",
-  start: () => ({ began: 0, saved: null, write: null, read: null }),
+  start: () => ({ began: 0, write: null, read: null }),
   on: {
     call: (state, { node, time }) =>
-      node === "c1" ? { began: time, saved: null, write: null, read: null } : state,
+      node === "c1" ? { began: time, write: null, read: null } : state,
     deliver: {
-      Write: (state, _, { node, time }) =>
-        node === "n1" && state.saved === null
-          ? { ...state, saved: Math.round((time - state.began) / MILLISECOND) }
-          : state,
       Replicate: finish("write"),
       Read: finish("read"),
     },

@@ -95,7 +95,8 @@ function Client({ id, facts, isWide }: { id: string; facts: Distances; isWide: b
           id={id}
           facts={facts}
           size={isWide ? 16 : 13}
-          wait={`waited\n${facts.millis[id]} ms`}
+          // Alice's wait is already in the run's heading.
+          wait={id === "c1" ? "saved" : `waited\n${facts.millis[id]} ms`}
         />
       </At>
     </>
@@ -159,21 +160,10 @@ function Race({ facts, width, height, time, messages }: Props) {
       <Text
         x={width / 2}
         y={isWide ? 82 : 87}
-        text={
-          isForChild ? `What gets to ${his.id} first?` : `Arrivals at ${his.id} (c1 writes at 0 ms)`
-        }
+        text={`What gets to ${his.id} first?`}
         hue="gray"
         size={isWide ? 15 : 13}
       />
-      {write !== null && race.saved !== null && !isForChild && (
-        <Text
-          x={width / 2}
-          y={58}
-          text={`this trip: ${write - race.saved} ms`}
-          hue={hueOf(value)}
-          size={13}
-        />
-      )}
       <Arrow from={[start, axis]} to={[width - start, axis]} hue="gray" width={2} />
       {write !== null && read !== null && (
         <path
@@ -185,11 +175,7 @@ function Race({ facts, width, height, time, messages }: Props) {
       {read !== null && (
         <At x={xOf(read)} y={axis}>
           <Head id="c2" y={4} size={icon} mood={moodOf(facts.results["c2"])} />
-          <Text
-            y={icon / 2 + 15}
-            text={isForChild ? "c2’s question" : `c2’s read at ${read} ms`}
-            size={size}
-          />
+          <Text y={icon / 2 + 15} text={isForChild ? "c2’s question" : "c2’s read"} size={size} />
         </At>
       )}
       {hasBegun && (
@@ -208,7 +194,7 @@ function Race({ facts, width, height, time, messages }: Props) {
         <Text
           x={Math.max(start + 3 * size, front)}
           y={axis - icon / 2 - 13}
-          text={isForChild ? value : `${value} at ${write} ms`}
+          text={value}
           hue={hueOf(value)}
           size={size}
         />

@@ -48,7 +48,7 @@ function Guarantee({
       : "unknown";
   // Only a read can violate consistency, but the next one is now certain to.
   const isDoomed = letter === "C" && isErased(facts);
-  const doubt = isDoomed ? "until next read" : isAtRisk ? "at risk" : "no guarantee";
+  const doubt = isDoomed ? "not for long" : isAtRisk ? "at risk" : "no guarantee";
   const hasError = FRIENDS.some((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
   const remark =
     letter === "C"
@@ -61,7 +61,7 @@ function Guarantee({
       <Text
         x={size}
         anchor="start"
-        text={text}
+        text={isDoomed ? `${text}?` : text}
         size={size}
         hue={isViolated ? "bad" : undefined}
         isStruck={isViolated}

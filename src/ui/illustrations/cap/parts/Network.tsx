@@ -178,6 +178,9 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
     .map(({ from, to, value }) => ({ from, to, hue: hueOf(value!) }));
   const level = at("n1")[1];
   const distant = isSplit || deciding !== null ? [] : facts.distant;
+  // A read overwrites the old copies that it finds, so the slow-link scene keeps their answers in view.
+  const read = counts.find(({ isWrite, heard }) => !isWrite && 2 * heard.length > ids.length);
+  const had = read && distant.length > 0 ? read.had : {};
   return (
     <>
       {deciding === null && (
@@ -257,6 +260,20 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             hasVersion={hasVersions}
             hasWriter={isConflict}
           />
+          {had[copy.id] && (
+            <Explained
+              as="Had: the replica’s copy when it answered the read"
+              forChild="Had: what the note said before"
+            >
+              <Chip
+                // On a phone, the count is under Bob's replica.
+                y={isWide ? 46 : copy.id === ids.at(-1) ? -39 : 34}
+                text={`had ${had[copy.id]}`}
+                hue={hueOf(had[copy.id]!)}
+                size={isWide ? 15 : 13}
+              />
+            </Explained>
+          )}
           {deciding === null && (
             <Deadline
               as="Timeout: how much longer this replica will wait"
