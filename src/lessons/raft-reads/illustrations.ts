@@ -3,6 +3,7 @@ import {
   figureMetric,
   formatValue,
   readMonotonic,
+  ruleOn,
   SECOND,
   TRUE_RATE,
   type Figure,
@@ -17,7 +18,7 @@ import {
 import { leases } from "../../protocols/raft/lease-figure.ts";
 import { leaseEnd, leaseLength } from "../../protocols/raft/reads.ts";
 import { raftOf, serversOf } from "../../protocols/raft/selectors.ts";
-import { readsOf, type RaftContext } from "../../protocols/raft/state.ts";
+import { readsOf, usesFollowerReadIndex, type RaftContext } from "../../protocols/raft/state.ts";
 import {
   tourMetric,
   tourServerOf,
@@ -80,6 +81,27 @@ function timerOf({ clock, stateName }: NodeState, raft: RaftContext, now: Micros
   };
 }
 
+const QUESTION = "Where’s the show?";
+
+/** Names the way in which the servers answer reads. */
+function methodOf(world: World, desks: readonly Desk[]): string {
+  const raft = serversOf(world).map(raftOf).find(Boolean);
+  if (!raft) return QUESTION;
+  const reads = readsOf(raft);
+  if (reads === "follower") return "Any server answers from its own board";
+  if (reads === "log") return "Each read must commit like a write";
+  if (!ruleOn(raft, "read-index")) return "Only a leader answers reads";
+  if (reads === "lease") return "A lease lets the leader skip its check";
+  if (usesFollowerReadIndex(raft)) return "Followers check with the leader first";
+  const needsNoOp = ({ check, log }: Desk) =>
+    check !== null &&
+    (check.readIndex === null ||
+      log.some(({ index, text }) => index === check.readIndex && text === "no-op"));
+  return desks.some(needsNoOp)
+    ? "A new leader commits its no-op first"
+    : "The leader checks before it answers";
+}
+
 /** The picture has room for the lesson's three servers. */
 const DESKS = 3;
 
@@ -101,7 +123,7 @@ const boards = tourMetric("airport", (world, tour): Illustration<Airport> | null
   return {
     type: "illustration",
     name: "raft-reads/airport",
-    title: "Where’s the show?",
+    title: QUESTION,
     facts: { ...tour, desks, usesLeases },
   };
 });
@@ -112,8 +134,8 @@ interface Answered extends Pick<Desk, "id" | "role" | "check"> {
 }
 
 /** A server forgets a read as soon as it answers, so this metric keeps the finished checks for a second. */
-const airport: VisualMetric<readonly [ReturnType<typeof boards.start>, Answered | null]> = {
-  id: "airport",
+const terminal: VisualMetric<readonly [ReturnType<typeof boards.start>, Answered | null]> = {
+  id: "terminal",
   current: true,
   start: (...args) => [boards.start(...args), null],
   observe([before, answered], step, world) {
@@ -141,6 +163,16 @@ const airport: VisualMetric<readonly [ReturnType<typeof boards.start>, Answered 
   },
 };
 
+/** Adds a title that names the read method, which would give away a role-play's answers. */
+const airport: typeof terminal = {
+  ...terminal,
+  id: "airport",
+  figure(tour, world) {
+    const picture = terminal.figure!(tour, world) as Illustration<Airport> | null;
+    return picture && { ...picture, title: methodOf(world, picture.facts.desks) };
+  },
+};
+
 const concert: typeof boards = {
   ...boards,
   id: "concert",
@@ -155,7 +187,7 @@ const flights: typeof airport = {
   id: "flights",
   figure(tour, world) {
     const picture = airport.figure!(tour, world) as Illustration<Airport> | null;
-    return picture && { ...picture, name: "raft-reads/flights" };
+    return picture && { ...picture, name: "raft-reads/flights", title: QUESTION };
   },
 };
 
@@ -292,4 +324,13 @@ const overlap = figureMetric("overlap", (): Illustration<null> => ({
   facts: null,
 }));
 
-export const illustrations = [overlap, airport, concert, flights, handover, timeline, margin];
+export const illustrations = [
+  overlap,
+  airport,
+  terminal,
+  concert,
+  flights,
+  handover,
+  timeline,
+  margin,
+];

@@ -40,13 +40,17 @@ export function Envelope({ hue = "blue", size = 22, ...place }: Sized & { readon
   );
 }
 
-export function Crown({ size = 30, ...place }: Sized) {
+export function Crown({ size = 30, isGray, ...place }: Sized & { readonly isGray?: boolean }) {
   return (
     <At {...place} scale={size / 34}>
       <path
         d="M-14 9 L-17 -6 L-8 1 L0 -10 L8 1 L17 -6 L14 9 Z"
         strokeWidth={1.8}
-        style={{ fill: "var(--star)", stroke: color("warning") }}
+        style={
+          isGray
+            ? { fill: tint("gray", 0.4), stroke: color("gray") }
+            : { fill: "var(--star)", stroke: color("warning") }
+        }
       />
     </At>
   );

@@ -218,6 +218,15 @@ function Links({
         !isLab &&
         Boolean(deskOf(from)?.check) &&
         (isCut(from, to) ? !isBrief : isAsking(to));
+  // Until the client has its answer, the reply that raised a hand stays in the picture.
+  const isConfirmation = ({ fate, from, to, label }: Traveler): boolean =>
+    fate === "arrived" &&
+    label === "ok" &&
+    !isLab &&
+    deciding === null &&
+    !facts.usesLeases &&
+    Boolean(deskOf(to)?.check?.backers.includes(from)) &&
+    facts.clients.some(({ id, state }) => state === "waiting" && !isCut(id, to));
   // On a phone, the props leave no room for a label on the links to the bottom board.
   const isCrowded =
     plan === NARROW &&
@@ -242,7 +251,8 @@ function Links({
             .filter((one) => isOn(one, b) && one.fate !== "lost")
             .filter((one) => one.fate === "flying" || deskOf(b)?.role !== "down")
         : messages
-            .filter((one) => isOn(one, a) && isOn(one, b) && !isQuiet && matters(one))
+            .filter((one) => isOn(one, a) && isOn(one, b) && !isQuiet)
+            .filter((one) => matters(one) || isConfirmation(one))
             .filter((one) => isLab || !isRoutine(one, facts))
             .toSorted((x, y) => Number(isReply(x)) - Number(isReply(y)) || y.id - x.id)
             .slice(-1)
@@ -308,6 +318,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // The final challenge's plan takes the skyline's place.
   const timeout = isPlanning && dialFor("set election-timeout");
   const floor = 0.48 * height;
+  // A traveler fades from the airport while the window shows where they landed.
+  const hasLanded = ({ flewTo, state }: Airport["clients"][number]) =>
+    !isLab &&
+    deciding === null &&
+    !timeout &&
+    flewTo !== null &&
+    (flewTo === facts.show || state === "misled");
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
     if (facts.usesLeases) return <Hourglass desk={desk} time={time} isWide={isWide} />;
@@ -370,6 +387,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={plan.board[0]}
               height={plan.board[1]}
               isUnknown={deciding !== null && deciding !== desk.id}
+              isDeposed={
+                deciding === null &&
+                facts.desks.some(({ role, term }) => role === "leader" && term > desk.term)
+              }
               isPlain={facts.usesLeases && !isLab}
               isStale={deciding === null && (!isLab || isAlone(desk.id)) && isStale(desk, facts)}
             />
@@ -400,6 +421,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             x={plan.clients[i]![0]}
             y={plan.clients[i]![1]}
             size={plan.person}
+            hasLeft={hasLanded(client)}
             side="above"
             shift={(i === 0 ? 1 : -1) * (isWide ? 4 : 26)}
           />

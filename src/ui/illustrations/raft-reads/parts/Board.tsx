@@ -33,6 +33,8 @@ interface BoardProps {
   /** Hides everything but the name, from a learner who plays another server. */
   readonly isUnknown: boolean;
   readonly isStale: boolean;
+  /** Whether another server leads a newer term. */
+  readonly isDeposed?: boolean;
   /** Leaves out the log, and gives its room to the screen. */
   readonly isPlain?: boolean;
 }
@@ -103,7 +105,7 @@ function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "wid
 }
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
-export function Board({ desk, width, height, isUnknown, isStale, isPlain }: BoardProps) {
+export function Board({ desk, width, height, isUnknown, isStale, isDeposed, isPlain }: BoardProps) {
   const { isForChild, isPlanning, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
   // The exercise about clocks leaves the first leader's clock alone.
@@ -208,7 +210,16 @@ export function Board({ desk, width, height, isUnknown, isStale, isPlain }: Boar
           />
         </Explained>
       )}
-      {role === "leader" && <Crown y={-low - 9} size={isWide ? 36 : 26} />}
+      {role === "leader" && (
+        <Explained
+          as={Boolean(isDeposed) && "Gray crown: this leader was replaced, but doesn’t know it"}
+          forChild={Boolean(isDeposed) && "Gray crown: the old captain"}
+        >
+          <At y={-low - 9} rotate={isDeposed ? -14 : 0}>
+            <Crown size={isWide ? 36 : 26} isGray={Boolean(isDeposed)} />
+          </At>
+        </Explained>
+      )}
       {role === "down" && <Mark kind="cross" x={right} y={-low} />}
       {you === id && <Chip x={-right - 18} y={4} text="You" hue="blue" look="solid" size={13} />}
     </>
