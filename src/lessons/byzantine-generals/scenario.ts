@@ -113,6 +113,7 @@ export const scenario = lesson({
     g9: "Ivan",
   },
   childNames: {
+    "New rule: on a tie, obey the order": "Which one is it?",
     g0: "Captain",
     retreat: "go home",
     retreats: "leaves",

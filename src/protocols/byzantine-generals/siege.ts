@@ -162,7 +162,7 @@ const worldsMetric = (id: string, count: number, title: string) =>
     facts: { ...siegeIn(world), count },
   }));
 
-export const twoWorlds = worldsMetric("twins", 2, "Which one is it?");
+export const twoWorlds = worldsMetric("twins", 2, "New rule: on a tie, obey the order");
 export const threeWorlds = worldsMetric("worlds", 3, "Three generals, three possible worlds");
 
 export const armies = figureMetric("armies", (world): Illustration<Siege> => ({

@@ -9,6 +9,8 @@ import {
   Explained,
   SCENERY,
   Scenery,
+  Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
@@ -23,6 +25,7 @@ function Picture({
   height,
   messages,
 }: PictureProps<Siege>) {
+  const { isForChild } = useEnvironment();
   const scale = width > 500 ? 1.5 : 1;
   const liar = lieutenants.at(-1)!;
   const others = lieutenants.slice(0, -1);
@@ -39,7 +42,13 @@ function Picture({
         mood="happy"
         hasHorns={liar.isTraitor}
       />
-      <Chip x={from[0] + 34 * scale} y={0.14 * height} anchor="start" text={liar.id} hue="bad" />
+      <Chip
+        x={from[0] + 34 * scale}
+        y={0.14 * height}
+        anchor="start"
+        text={isForChild ? liar.id : `Lieutenant ${liar.id}`}
+        hue="bad"
+      />
       <At x={0.14 * width} y={0.12 * height} scale={scale}>
         <Officer id={commander.id} size={42} mood="neutral" hasHorns={commander.isTraitor} />
         <Crown y={-24} size={16} />
@@ -50,6 +59,9 @@ function Picture({
         text={commander.id}
         hue={commander.isTraitor ? "bad" : "gray"}
       />
+      {!isForChild && (
+        <Text x={0.14 * width} y={0.12 * height + 21 * scale + 35} text="orders sent" size={13} />
+      )}
       {others.map(({ id, votes, obeys }, i) => {
         const to: Point = [(width * (i + 0.5)) / others.length, (isWeighed ? 0.43 : 0.64) * height];
         const letter = messages.find((one) => one.from === liar.id && one.to === id);
