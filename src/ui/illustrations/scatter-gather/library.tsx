@@ -53,7 +53,8 @@ const [FEW, COLUMNS] = [4, 20];
 const [MERGE, DISCARD] = ["Merge it and reply", "Discard it"];
 
 function moodOf({ asked, waited, isAnswered, hits, waits, searched }: Library, time: number): Mood {
-  if (waited === null) return time - (asked ?? time) > 700_000 ? "worried" : "neutral";
+  if (waited === null && asked === null) return "neutral";
+  if (waited === null) return time - (asked ?? time) > 700_000 ? "worried" : "waiting";
   if (!isAnswered || hits.length === 0 || waits.some((wait) => wait.isCountedTwice)) return "sad";
   if (searched < waits.length) return "neutral";
   return waited > LONG_WAIT ? "worried" : "happy";
@@ -397,12 +398,13 @@ function Librarian({
   readonly hasFailed?: boolean;
 }) {
   const { began, ended, deadline, waits } = facts;
-  const { you, nodeOf } = useEnvironment();
+  const { you, nodeOf, isChallenge } = useEnvironment();
   const status = nodeOf("root")?.status ?? "up";
   const elapsed = (ended ?? time) - (began ?? time);
   const isWorried =
     hasFailed ||
     (ended === null && elapsed > 250_000) ||
+    (elapsed > LATE && !isChallenge) ||
     waits.some((wait) => wait.isCountedTwice || (mindsWaste && wasHedgedNeedlessly(wait, facts)));
   const isContent =
     elapsed < LATE && (ended === null || waits.every((wait) => wait.answered !== null));

@@ -36,7 +36,7 @@ interface LeafRowProps {
   readonly size: number;
 }
 
-/** Draws a block for the time that a leaf spends on each of its books. */
+/** Draws a block for the time that a leaf spends on each of its books. A block that misses the goal is red. */
 function LeafRow({ leaf, books, scale, isLast, size }: LeafRowProps) {
   const { name, emblem, pace } = LEAVES[leaf]!;
   const hue = shardHue(leaf + 1);
@@ -58,7 +58,7 @@ function LeafRow({ leaf, books, scale, isLast, size }: LeafRowProps) {
           width={pace * scale - 1.5}
           height={2 * size}
           rx={3}
-          style={{ fill: tint(hue, isLast ? 1 : 0.4) }}
+          style={{ fill: tint((i + 1) * pace > GOAL ? "bad" : hue, isLast ? 1 : 0.4) }}
         />
       ))}
     </>
@@ -80,7 +80,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Room width={width} height={height} />
       <ExampleTag x={width - 6} y={26} anchor="end" size={13} />
       <At x={3 * size} y={0.13 * height}>
-        <Person id="c1" mood={isWon ? "happy" : "neutral"} size={5 * size} />
+        <Person id="c1" mood={isWon ? "happy" : "worried"} size={5 * size} />
         <Bubble
           x={2.2 * size}
           y={-size}

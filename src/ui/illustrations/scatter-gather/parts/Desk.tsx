@@ -154,7 +154,9 @@ export function Board({
                     />
                   </Explained>
                 )}
-                {answered !== null && <Mark kind="check" x={tip + 0.6 * check} size={check} />}
+                {answered !== null && (
+                  <Mark kind={isLate ? "waiting" : "check"} x={tip + 0.6 * check} size={check} />
+                )}
                 {isCountedTwice && <Mark kind="check" x={end + 1.7 * check} size={check} />}
                 <Text
                   x={width - 8}
@@ -224,7 +226,7 @@ export function Tally({ facts: { waits }, width, height }: Omit<Props, "time">) 
       <rect
         {...bar}
         width={((width - 28) * answered) / Math.max(1, waits.length)}
-        style={{ fill: color("good") }}
+        style={{ fill: color(answered < waits.length ? "warning" : "good") }}
       />
       <rect {...bar} width={width - 28} style={{ fill: "none", stroke: EDGE }} />
     </>
