@@ -70,7 +70,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
       <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.wood} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
       <At x={0.22 * width} y={floor}>
-        <Skyline vector={mine} cell={cell} isHappy={isSolved} />
+        <Skyline vector={mine} cell={cell} hasHandles isHappy={isSolved} />
         <Chip
           y={1.87 * cell}
           text={isSolved ? "A perfect alibi!" : "Your event"}

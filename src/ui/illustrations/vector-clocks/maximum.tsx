@@ -75,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       {columns.map(({ label, vector }, i) => (
         <At key={label} x={xOf(i)} y={floor}>
-          <Skyline vector={vector} cell={cell} isHappy={i === 2 && isSolved} />
+          <Skyline vector={vector} cell={cell} hasHandles={i === 2} isHappy={i === 2 && isSolved} />
           <Text y={1.16 * cell + 12 + 0.8 * font} text={label} size={font} />
           {i > 0 && <Text x={-width / 6} y={-cell} text={i === 1 ? "and" : "→"} size={font} />}
         </At>

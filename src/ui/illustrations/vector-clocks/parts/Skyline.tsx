@@ -6,12 +6,13 @@ import { hueFor, Stamp } from "./Vectors.tsx";
 interface SkylineProps {
   readonly vector: Vector;
   readonly cell: number;
-
+  /** Lifts the owner of an empty tower clear of its handle. */
+  readonly hasHandles?: boolean;
   readonly isHappy?: boolean;
 }
 
 /** Draws a vector as large towers that stand on the origin, each with its owner on top. */
-export function Skyline({ vector, cell, isHappy }: SkylineProps) {
+export function Skyline({ vector, cell, hasHandles, isHappy }: SkylineProps) {
   return (
     <>
       {Object.entries(vector).map(([id, count], i) => (
@@ -24,7 +25,7 @@ export function Skyline({ vector, cell, isHappy }: SkylineProps) {
           <Head
             id={id}
             mood={isHappy ? "happy" : "neutral"}
-            y={-(count + 0.5) * cell}
+            y={-(count + 0.5) * cell - (hasHandles && count === 0 ? 10 : 0)}
             size={0.8 * cell}
           />
         </At>
