@@ -437,7 +437,8 @@ function waitsOf(id: string, count: number) {
     figure: (writes): Illustration<readonly Write[]> => ({
       type: "illustration",
       name: "primary-backup/waits",
-      title: "Wait, or risk the photo?",
+      title:
+        writes.length > 1 ? "Each upload waits in a different way" : "Wait, or risk the photo?",
       facts: writes,
     }),
   });

@@ -25,7 +25,7 @@ import { Photo } from "./parts/Photo.tsx";
 import { Plan, PLANNED } from "./parts/Plan.tsx";
 import { isImpatient, remarkOn } from "./parts/remark.ts";
 import { situationOf } from "./parts/situation.ts";
-import { verdictOf } from "./parts/verdict.ts";
+import { isKnownLost, verdictOf } from "./parts/verdict.ts";
 import { photoIn, Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
@@ -249,6 +249,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             one.isLost &&
             (!isTrusting || isTold || you !== null || one.copies === 0),
         );
+        const isMisled =
+          isTrusting &&
+          screen.outcome === "ok" &&
+          saved.some(
+            (one) =>
+              one.client === id &&
+              one.photo === screen.photo &&
+              (isRobbed || isKnownLost(one, screens)),
+          );
         // The wires to the first album pass through the second client's bubble.
         const hasRoom = width > 500 && isTall && !isLab && (i === 0 || !albums[0]?.isPrimary);
         const isDeleted =
@@ -265,6 +274,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               id={id}
               screen={screen}
               isRobbed={isRobbed}
+              isMisled={isMisled}
               isWorried={!isLab && isImpatient(screen, time)}
               isDeleted={isDeleted}
               size={phone}

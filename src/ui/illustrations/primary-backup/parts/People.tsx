@@ -27,6 +27,8 @@ interface ClientProps {
   readonly screen: Shown | undefined;
   /** Whether the album has lost this client's acknowledged photo. */
   readonly isRobbed: boolean;
+  /** Whether the phone says “Saved” about a lost photo. The client might not know yet. */
+  readonly isMisled?: boolean;
   /** The height of the phone. The origin is its center. */
   readonly size: number;
   readonly isLab: boolean;
@@ -51,6 +53,7 @@ function wordsOn({ isUpload, isCover, photo, outcome }: Shown, isLab: boolean, r
 export function Client({
   id,
   isRobbed,
+  isMisled,
   size,
   isLab,
   readName = "Cover",
@@ -69,7 +72,9 @@ export function Client({
       : screen?.outcome === null && !(isLab && node?.overdue)
         ? waitingMood
         : !isLab && screen?.isUpload && screen.outcome === "ok"
-          ? "happy"
+          ? isMisled
+            ? "neutral"
+            : "happy"
           : undefined;
   const left = -width / 2 - 0.34 * size;
   return (
@@ -119,14 +124,20 @@ export function Client({
         <Mark kind="waiting" y={-0.11 * size} size={0.3 * size} />
       )}
       {screen && (
-        <Chip
-          y={size / 2 - 0.17 * size}
-          {...wordsOn(screen, isLab, readName)}
-          look={screen.outcome ? "solid" : "open"}
-          size={13}
-        />
+        <Explained
+          as={isMisled === true && "False “Saved”: the phone still says so, but the photo is lost"}
+          forChild={isMisled === true && "Red “Saved”: this photo isn’t really safe"}
+        >
+          <Chip
+            y={size / 2 - 0.17 * size}
+            {...wordsOn(screen, isLab, readName)}
+            {...(isMisled && { hue: "bad" as const })}
+            look={screen.outcome ? "solid" : "open"}
+            size={13}
+          />
+        </Explained>
       )}
-      {isRobbed && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
+      {(isRobbed || isMisled) && <Mark kind="alert" x={width / 2 - 3} y={4 - size / 2} size={24} />}
       {isDown && <Mark kind="cross" size={0.3 * size} />}
     </LabNode>
   );

@@ -1,5 +1,12 @@
 import type { Albums } from "../../../../lessons/primary-backup/illustrations.ts";
 
+/** Returns whether the picture may show that a photo is lost. It doesn't while a client is still waiting to find out. */
+export const isKnownLost = (
+  { isLost, reachable }: Albums["saved"][number],
+  screens: Albums["screens"],
+): boolean =>
+  isLost && reachable === 0 && Object.values(screens).every(({ outcome }) => outcome !== null);
+
 /** Says how safe an acknowledged photo is. A lost one comes first. */
 export function verdictOf({ saved, screens, isLab, lost: missing }: Albums) {
   const lost = saved.filter(({ isLost }) => isLost);
@@ -16,13 +23,7 @@ export function verdictOf({ saved, screens, isLab, lost: missing }: Albums) {
   if (copies === 0 && missing.length === 2)
     return { text: `${missing.join(" and ")} are lost`, hue: "bad" } as const;
   if (copies === 0) return { text: `${photo} is gone forever`, hue: "bad" } as const;
-  // The banner doesn't announce a loss while a client is still waiting to find out.
-  if (
-    last.isLost &&
-    reachable === 0 &&
-    Object.values(screens).every(({ outcome }) => outcome !== null)
-  )
-    return { text: `${photo} is lost`, hue: "bad" } as const;
+  if (isKnownLost(last, screens)) return { text: `${photo} is lost`, hue: "bad" } as const;
   if (reachable === 0) return { text: `${photo}: no reachable copy`, hue: "bad" } as const;
   if (last.isLost) return { text: `The new primary lacks ${photo}`, hue: "bad" } as const;
   return reachable === 1
