@@ -56,16 +56,29 @@ interface ReceiverProps {
 
 /** Draws a replica above the copies that it has merged. The origin is its top center. */
 function Receiver({ id, rule, order, width }: ReceiverProps) {
+  const counter = mergeAll(rule, order);
+  const inside = BOARD_HEIGHT - HEADING - 11;
   return (
     <>
       <Board id={id} width={width} height={BOARD_HEIGHT}>
-        <Contents
-          copy={copyOf(mergeAll(rule, order))}
-          width={width - 16}
-          height={BOARD_HEIGHT - HEADING - 11}
-          ids={WRITERS}
-        />
+        <Contents copy={copyOf(counter)} width={width - 16} height={inside} ids={WRITERS} />
       </Board>
+      {WRITERS.map((writer, i) => {
+        const lost = order.includes(writer) ? COPIES[writer][i]! - counter[i]! : 0;
+        return (
+          lost > 0 && (
+            <Chip
+              key={writer}
+              x={0.22 * width}
+              y={HEADING + 5 + ((i + 0.5) * inside) / (WRITERS.length + 1)}
+              text={`${lost} lost`}
+              hue="bad"
+              look="solid"
+              size={13}
+            />
+          )
+        );
+      })}
       <Text
         y={BOARD_HEIGHT + 14}
         text={order.length > 0 ? "merge order:" : "drop copies here"}

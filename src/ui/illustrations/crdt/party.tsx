@@ -272,7 +272,7 @@ function Exchange({
           corner={[(width + (route.a === "n1" ? -1 : 1) * sheet.width) / 2, sheet.y + sheet.height]}
         />
       )}
-      {replicas.map(({ id, copy, held }, i) => (
+      {replicas.map(({ id, copy, held, lost }, i) => (
         <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
           <Board
             id={id}
@@ -282,7 +282,12 @@ function Exchange({
             {deciding !== null && deciding !== id ? (
               <Mark kind="unknown" y={inside.height / 2} size={40} />
             ) : (
-              <Contents copy={copy} {...inside} news={id === opened?.message.to ? news : []} />
+              <Contents
+                copy={copy}
+                {...inside}
+                news={id === opened?.message.to ? news : []}
+                isLoss={merge?.[0].items.some(({ text }) => text === lost) ?? false}
+              />
             )}
             <Gaps replica={replicas[i]!} width={inside.width} height={inside.height} />
           </Board>

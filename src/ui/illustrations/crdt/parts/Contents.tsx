@@ -87,6 +87,8 @@ interface ContentsProps {
   readonly ids: readonly string[];
   /** The items that a merge just added, which are highlighted. */
   readonly news?: readonly Item[];
+  /** Whether that merge overwrote a title that is now lost. */
+  readonly isLoss?: boolean;
   /** Set while this copy is on its way to a replica. */
   readonly flight?: Flight | undefined;
 }
@@ -94,16 +96,25 @@ interface ContentsProps {
 function Glow({
   item,
   news = [],
+  isLoss,
   ...area
 }: Pick<ContentsProps, "width" | "height"> & {
   readonly item: Item | undefined;
   readonly news: readonly Item[] | undefined;
+  readonly isLoss?: boolean | undefined;
 }) {
+  const hue = isLoss ? "bad" : "good";
   if (!item || !news.some((one) => isSame(one, item))) return null;
   return (
     <Explained
-      as="Green box: what the latest merge changed"
-      forChild="Green box: this just came in the mail"
+      as={
+        isLoss
+          ? "Red box: the latest merge overwrote a concurrent write"
+          : "Green box: what the latest merge changed"
+      }
+      forChild={
+        isLoss ? "Red box: this took another name’s place" : "Green box: this just came in the mail"
+      }
     >
       <rect
         x={-area.width / 2}
@@ -111,7 +122,7 @@ function Glow({
         {...area}
         rx={7}
         strokeWidth={2}
-        style={{ fill: tint("good", 0.2), stroke: color("good") }}
+        style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
       />
     </Explained>
   );
@@ -169,7 +180,7 @@ function Likes({ copy, width, height, ids, news, flight }: ContentsProps) {
 }
 
 /** Draws a poster with the title and its timestamp. */
-function Title({ copy, width, height, news, flight }: ContentsProps) {
+function Title({ copy, width, height, news, isLoss, flight }: ContentsProps) {
   const { isForChild } = useEnvironment();
   const [item] = copy.items;
   if (!item) {
@@ -189,7 +200,7 @@ function Title({ copy, width, height, news, flight }: ContentsProps) {
   const theme = <Theme title={item.text} y={-0.25 * height} size={0.4 * height} />;
   return (
     <At y={height / 2}>
-      <Glow item={item} news={news} width={width} height={height - 2} />
+      <Glow item={item} news={news} isLoss={isLoss} width={width} height={height - 2} />
       {theme}
       <Flying item={item} flight={flight}>
         {theme}
