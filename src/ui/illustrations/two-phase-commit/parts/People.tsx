@@ -41,6 +41,8 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
   const isPaused = facts.isLab && nodeOf(COORDINATOR)?.status === "paused";
   const awaitsAcks = nodeOf(COORDINATOR)?.timers.some(({ label }) => label === "ackTimeout");
   const isYou = you === COORDINATOR && isLarge;
+  // In the child's story, the coordinator really is asleep.
+  const hasCrashed = isDown && !isForChild;
   const hasRestarted = !facts.isDown && !isHidden && facts.crashed?.includes(COORDINATOR);
   const status = isDown && !isForChild ? " down" : isPaused ? " paused" : isYou ? " (you)" : "";
   return (
@@ -54,7 +56,11 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
       >
         {(isFull || !isNarrow) && (
           <>
-            <At y={-0.37 * person} rotate={isDown ? 16 : 0} opacity={isHidden ? 0.35 : 1}>
+            <At
+              y={-0.37 * person}
+              rotate={isDown ? 16 : 0}
+              opacity={isHidden || hasCrashed ? 0.35 : 1}
+            >
               <Person
                 id={COORDINATOR}
                 look={3}
@@ -62,6 +68,9 @@ export function Desk({ facts, width, height, deciding, time }: PictureProps<Stre
                 mood={isDown ? "asleep" : isRuined ? "worried" : "neutral"}
               />
             </At>
+            {hasCrashed && (
+              <Mark kind="cross" x={0.06 * person} y={-0.56 * person} size={0.42 * person} />
+            )}
             <At x={0.62 * half} y={-0.26 * person}>
               {isDown && <Emblem name={isForChild ? "zzz" : "collision"} size={0.55 * person} />}
               {!isHidden && (last === "started" || awaitsAcks) && (

@@ -1,5 +1,15 @@
 /** One of the three machines that keep the coordinator's log. */
-import { At, Crown, EDGE, Emblem, Explained, Person, SCENERY, Text } from "../../kit/index.ts";
+import {
+  At,
+  Crown,
+  EDGE,
+  Emblem,
+  Explained,
+  Mark,
+  Person,
+  SCENERY,
+  Text,
+} from "../../kit/index.ts";
 import { DESK_HEIGHT, type Layout } from "./layout.ts";
 import { LogSlip } from "./Storefront.tsx";
 
@@ -24,9 +34,10 @@ export function Replica({ index, layout, record, isDown, isLeader }: ReplicaProp
   const { level, deskWidth } = replicaDeskOf(layout);
   return (
     <At x={columns[index]!} y={level}>
-      <At y={-0.44 * person} rotate={isDown ? 16 : 0}>
+      <At y={-0.44 * person} rotate={isDown ? 16 : 0} opacity={isDown ? 0.35 : 1}>
         <Person look={3 + index} size={person} mood={isDown ? "asleep" : "neutral"} />
       </At>
+      {isDown && <Mark kind="cross" x={0.06 * person} y={-0.63 * person} size={0.42 * person} />}
       {isDown && (
         <Emblem name="collision" x={-0.7 * person} y={-0.3 * person} size={0.55 * person} />
       )}
