@@ -73,6 +73,14 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
   const isHeist = banks.some(({ gold }) => gold === "Atlantis");
   const isSplit = !isForChild && facts.isSplit;
   const reunion = cities.find((name) => visible.every(({ gold }) => gold === name));
+  /** Returns whether a bank has kept its gold, although it was told another city than the one that all the others shipped to. */
+  const isHoldingBack = ({ id, gold, request }: Bank): boolean =>
+    gold === null &&
+    request !== null &&
+    cities.some(
+      (city) =>
+        city !== request && visible.every((other) => other.id === id || other.gold === city),
+    );
   const indexOf = (id: string): number => banks.findIndex((bank) => bank.id === id);
   // The letters about #1 travel to the banks that haven't shipped yet.
   const letters = messages.filter(
@@ -182,6 +190,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
                   </g>
                 )}
               </At>
+            )}
+            {showsVotes && isHoldingBack(banks[i]!) && (
+              <Chip
+                x={xOf(i)}
+                y={door + 17 * scale + 2 * font}
+                text={isWide ? "Waiting, so the\ngold is safe" : "Gold is\nsafe"}
+                hue="good"
+                size={isWide ? 15 : 13}
+              />
             )}
             {request !== null && executedInstead !== null && (
               <Bubble

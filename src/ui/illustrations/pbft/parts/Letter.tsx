@@ -4,9 +4,11 @@ import {
   At,
   Chip,
   Clickable,
+  color,
   Envelope,
   Explained,
   Mark,
+  SURFACE,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
@@ -61,15 +63,21 @@ export function Letter({
         )}
         {isRefused && (
           <Explained
-            as="Rejected: this message doesn’t count"
-            forChild="Red X: this one doesn’t count"
+            as="Mismatch: this message doesn’t count"
+            forChild="No match: this one doesn’t count"
           >
-            <Mark
-              kind="cross"
+            <At
               x={hasLabel ? 32 : 13}
               y={hasLabel ? (label.includes(" #") ? -28 : -20) : -9}
-              size={hasLabel ? 22 : 15}
-            />
+              scale={hasLabel ? 1.1 : 0.75}
+            >
+              <circle r={10} strokeWidth={1.5} style={{ fill: color("gray"), stroke: SURFACE }} />
+              <path
+                d="M-5 -2.5 h10 M-5 2.5 h10 M2.5 -6 L-2.5 6"
+                strokeWidth={1.8}
+                style={{ stroke: SURFACE }}
+              />
+            </At>
           </Explained>
         )}
       </Clickable>
