@@ -36,7 +36,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Bubble x={0.45 * size} y={-10} side="right" text={"I’m still\nwaiting!"} size={text} />
       </At>
       <At x={0.1 * width} y={top}>
-        <Usher size={size} />
+        <Usher size={size} mood="waiting" />
         <Text y={0.5 * size + text} text="Balancer" size={text} />
       </At>
       <At x={0.1 * width} y={low}>

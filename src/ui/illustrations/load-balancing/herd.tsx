@@ -59,7 +59,10 @@ function Picture({ width, height, messages }: PictureProps<null>) {
             style={{ fill: line.length > 3 ? tint("bad", 0.18) : SCENERY.paper, stroke: FAINT }}
           />
           <At x={usherX} y={14}>
-            <Usher size={size} />
+            <Usher
+              size={size}
+              mood={queues.some((queue) => queue.line.length > 3) ? "waiting" : "happy"}
+            />
             <Bubble y={-0.62 * size} text="s2 is idle!" size={text} />
           </At>
           <Arrow

@@ -60,11 +60,13 @@ function Sign({
   count,
   facts,
   size,
+  isDown,
 }: {
   readonly counter: Counter;
   readonly count: string | null;
   readonly facts: Store;
   readonly size: number;
+  readonly isDown: boolean;
 }) {
   // Two failures take a server out, so a higher tally would only distract.
   const failed = fails > 0 && fails < 3 && (
@@ -98,6 +100,15 @@ function Sign({
       </Explained>
     );
   if (!facts.hasChecks) return null;
+  if (isDown && fails === 0)
+    return (
+      <Explained as="Faded heart: the balancer doesn’t know that this server crashed">
+        <At opacity={0.35}>
+          <Emblem name="green-heart" size={0.85 * size} />
+        </At>
+        <Mark kind="alert" x={0.25 * size} y={0.2 * size} size={0.55 * size} />
+      </Explained>
+    );
   return (
     <>
       <Explained as={fails === 0 && "Healthy: as far as the balancer knows"}>
@@ -293,6 +304,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     algorithm === "round-robin" &&
     [2, 3].includes(length) &&
     !isExpecting(id);
+  // He doesn't grin through a problem that he can't see, either.
+  const hasHiddenProblem =
+    !deciding &&
+    counters.some(
+      (counter) =>
+        counter.length > LONG_LINE ||
+        (counter.length > 1 && free && !load) ||
+        (isDown(counter.id) && counter.open.length > 0),
+    );
   /** Returns the length of a rope, which stops short of the customers and their speech bubble. */
   const reachOf = (counter: Counter) => {
     const isCalling = isWide && !load && !deciding && isDown(counter.id) && counter.open[0];
@@ -412,7 +432,15 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Usher
             size={usher}
             isBlindfolded={algorithm === "random"}
-            mood={nodeOf("lb")?.status === "up" ? (hasProblem ? "worried" : "happy") : "asleep"}
+            mood={
+              nodeOf("lb")?.status === "up"
+                ? hasProblem
+                  ? "worried"
+                  : hasHiddenProblem
+                    ? "waiting"
+                    : "happy"
+                : "asleep"
+            }
           />
         </At>
         {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}
@@ -518,6 +546,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               count={countOf(counter, i)}
               facts={facts}
               size={Math.max(24, 0.55 * size)}
+              isDown={!deciding && isDown(counter.id)}
             />
           )}
           {hasTurns && !isLab && (
