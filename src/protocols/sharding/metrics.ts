@@ -185,6 +185,8 @@ export const capacity = defineMetric<Loads>({
     return [
       percentValue("busiest", "busiest shard", most(loads), total(loads), {
         measuredAt: loads.answeredAt,
+        // A shard with more than twice its fair share is a hot spot.
+        tone: most(loads) * shards.all(world).length > 2 * total(loads) ? "bad" : "plain",
       }),
       percentValue("fair", "even split", 1, shards.all(world).length, { kind: "computed" }),
       metricValue("capacity", "capacity, in shards", factor && Number(factor.toFixed(1)), {

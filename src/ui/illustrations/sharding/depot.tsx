@@ -162,7 +162,7 @@ const NARROW = { booth: 132, directory: 98, islands: 104, alice: 46, aliceY: 238
 
 function Picture(props: PictureProps<Depot>) {
   const { facts, width, height } = props;
-  const { you, actionOn, isForChild, isCutEitherWay } = useEnvironment();
+  const { you, actionOn, isForChild, isCutEitherWay, nodeOf } = useEnvironment();
   // Until the learner has dealt with the next write, a look at the new owner would give that decision away.
   const isInSuspense =
     facts.panda.isSaved &&
@@ -269,6 +269,8 @@ function Picture(props: PictureProps<Depot>) {
         <At y={(isWide ? 30 : 25) - mapHeight / 2}>
           {deciding ? (
             <Text y={42} text="?" size={34} hue="gray" />
+          ) : nodeOf("dir")?.status === "crashed" ? (
+            <Text y={42} text="down" size={isWide ? 24 : 16} />
           ) : (
             <Routes
               routes={facts.map}
