@@ -144,13 +144,13 @@ function trainsMetric(
 }
 
 /** Shows only a leader and one follower, which comes after it in the cluster. */
-function pairMetric(id: string, focus: Yard["focus"], pair: readonly NodeId[]) {
+function pairMetric(id: string, title: string, focus: Yard["focus"], pair: readonly NodeId[]) {
   return tourMetric(id, (world, tour, erased): Illustration<Yard> => {
     const yard = yardOf(world, tour, erased, focus);
     return {
       type: "illustration",
       name: "raft-replication/repair",
-      title: "The leader and one follower, up close",
+      title,
       facts: { ...yard, trains: yard.trains.filter((train) => pair.includes(train.id)) },
     };
   });
@@ -184,7 +184,7 @@ export const illustrations = [
   trainsMetric("copies-applied", "copies", { hasCalendars: true }),
   trainsMetric("check", "check"),
   trainsMetric("two-trains", null, { only: ["n1", "n4"] }),
-  pairMetric("repair", "check", ["n1", "n3"]),
-  pairMetric("catch-up", null, ["n3", "n5"]),
+  pairMetric("repair", "Later, a new leader repairs a follower’s log", "check", ["n1", "n3"]),
+  pairMetric("catch-up", "The leader and one follower, up close", null, ["n3", "n5"]),
   overlap,
 ];

@@ -138,7 +138,11 @@ function Signal(props: RowProps) {
       />
     );
   if (message) return <Delivery {...props} message={message} />;
-  if (train.role === "down") return <Chip {...place} text="down" />;
+  if (train.role === "down") {
+    // A crash turns a server's solid cars dashed, which would otherwise look like a lost commit.
+    const isExplained = isWide && !isForChild && train.log.length > 0 && tail + 240 < trunk;
+    return <Chip {...place} text={isExplained ? "down: forgot\nwhat’s final" : "down"} />;
+  }
   if (deciding !== null) return null;
   if (train.isCutOff && !layout.isSplit)
     return (
