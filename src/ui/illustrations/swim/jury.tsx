@@ -20,9 +20,11 @@ import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Mustache } from "./parts/Mustache.tsx";
 import { Room } from "./parts/Room.tsx";
 import { FEE } from "./parts/Seat.tsx";
+import { truthOf } from "./parts/truth.ts";
 
 const MATS = ["alive", "suspect", "confirm"] as const;
 const MOODS = { alive: "happy", suspect: "neutral", confirm: "sad" } as const;
+const TRUTH_HUES = { correct: "good", wrong: "bad" } as const;
 const CHILD_BELIEFS = { alive: "is awake", suspect: "might be asleep", confirm: "is asleep" };
 
 /** The story is about Bo, unless someone has crashed. */
@@ -104,16 +106,23 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
   const body = Math.min(1.1 * pitch, room - 18);
   const isNew = accused.rejoins > 0 && !isForChild;
   const beliefs = isForChild ? CHILD_BELIEFS : STATUS_NAMES;
-  // In the child's story, a friend who really is asleep is nothing to cry about.
+  // A correct verdict is nothing to cry about.
   const moods =
-    isForChild && accused.status === "crashed" ? { ...MOODS, confirm: MOODS.alive } : MOODS;
+    accused.status === "crashed"
+      ? { ...MOODS, confirm: isForChild ? MOODS.alive : MOODS.suspect }
+      : MOODS;
+  const checked = mats.map((mat) => {
+    const truth = mat.isEmpty ? null : truthOf(mat.status, accused);
+    const hue = truth ? TRUTH_HUES[truth] : mat.isEmpty ? "gray" : HUES[mat.status];
+    return { ...mat, hue, note: truth ? ` (${truth})` : "" };
+  });
   return (
     <>
       <Room width={width} height={height} />
       <At x={width / 2} y={top / 2 + 6} scale={zoom}>
         <Accused player={accused} />
       </At>
-      {mats.map(({ status, y, isEmpty }) => (
+      {checked.map(({ status, y, isEmpty, hue, note }) => (
         <g key={status} transform={`translate(20 ${y})`}>
           <g opacity={isEmpty ? 0.4 : 1}>
             <Panel
@@ -121,7 +130,7 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
               y={0}
               width={width - 40}
               height={heading - 4 + (isEmpty ? 0 : room)}
-              hue={HUES[status]}
+              hue={hue}
             />
           </g>
           <Text
@@ -129,8 +138,8 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
             y={heading / 2 - 2}
             anchor="start"
             size={size}
-            hue={HUES[status]}
-            text={`They say: ${isNew && status === "alive" ? "New " : ""}${accused.id} ${beliefs[status]}`}
+            hue={hue}
+            text={`They say: ${isNew && status === "alive" ? "New " : ""}${accused.id} ${beliefs[status]}${note}`}
           />
         </g>
       ))}
