@@ -247,7 +247,7 @@ function Picture({ facts, width, height }: PictureProps<Bedroom>) {
                 key={id}
                 id={id}
                 look={lookOf(id)}
-                mood={!rolledBack ? "neutral" : id === rolledBack ? "sad" : "happy"}
+                mood={!rolledBack ? "worried" : id === rolledBack ? "sad" : "happy"}
                 x={chat.step * (i - 2)}
                 size={0.85 * chat.step}
               />

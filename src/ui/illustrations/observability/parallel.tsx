@@ -70,11 +70,6 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.wall }} />
       <ExampleTag x={10} y={20} anchor="start" size={13} />
-      <path
-        d={`M${goal} ${webY - 1.2 * size} V${0.92 * height}`}
-        strokeWidth={4}
-        style={{ stroke: color("good") }}
-      />
       <Text x={goal} y={0.955 * height} text={`Goal: ${GOAL} ms`} hue="good" size={size} />
       <path
         d={`M${left} ${webY} V${rows[1].y} M${end} ${webY} V${rows[1].y + 1.2 * size}`}
@@ -122,6 +117,11 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
           />
         </At>
       ))}
+      <path
+        d={`M${goal} ${webY - 1.2 * size} V${0.92 * height}`}
+        strokeWidth={4}
+        style={{ stroke: color("good") }}
+      />
       {SPEEDUPS.map((ms, i) => {
         const row = rows.find(({ id }) => id === owners[i]);
         return (
