@@ -321,7 +321,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
 
             // A write that is still unacknowledged can be erased without harm.
             clash={i < 2 && !albums[0]!.isWaiting ? clash : -1}
-            hasPlug={hasPlug}
+            hasPlug={hasPlug && i === 0}
             cover={isHidden ? coverOf(album, messages).split("\n")[0]! : null}
           />
           {isRivalry && album.isPrimary && (

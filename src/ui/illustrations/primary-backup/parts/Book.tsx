@@ -76,7 +76,9 @@ function statusOf(
     isHarmless,
   }: Record<"isWide" | "isPaused" | "hasPlug" | "isHarmless", boolean>,
 ) {
-  if (isDown) return { text: hasPlug ? "unplugged" : "crashed", hue: "bad" } as const;
+  if (isDown && hasPlug)
+    return { text: isWide ? "unplugged on purpose" : "unplugged", hue: "blue" } as const;
+  if (isDown) return { text: "crashed", hue: "bad" } as const;
   if (isPaused) return { text: "paused", hue: "gray" } as const;
   if (isSealed) return { text: "sealed", hue: "purple" } as const;
   if (isWaiting)
@@ -234,11 +236,11 @@ export function Book({
                   height={size}
                   rx={3}
                   strokeWidth={4}
-                  style={{ fill: "none", stroke: color("warning") }}
+                  style={{ fill: "none", stroke: color("bad") }}
                 />
                 {width > 200 && !isForChild && !isDown && (
                   <Explained as="Diverged logs: two albums have different photos in this position">
-                    <Chip y={top - 8} text={`slot ${i + 1} differs`} hue="warning" look="solid" />
+                    <Chip y={top - 8} text={`slot ${i + 1} differs`} hue="bad" look="solid" />
                   </Explained>
                 )}
               </>
