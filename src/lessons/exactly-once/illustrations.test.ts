@@ -112,3 +112,12 @@ test("a phone that restarts has forgotten its payment", () => {
     facts: { customers: [{ screen: "forgot" }] },
   });
 });
+
+test.each([
+  ["5-crash-in-between", ["repeated", "repeated", "saved"]],
+  ["5-one-write", ["saved", "saved", "saved"]],
+])("in %s, the retry leaves %j", (run, states) => {
+  expect(figureAt(run, 3.5, "writes")).toMatchObject({
+    facts: { bank: { changes: states.map((state) => ({ state })) } },
+  });
+});

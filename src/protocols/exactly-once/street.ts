@@ -42,7 +42,8 @@ export interface Customer {
 /** One of the changes that a payment makes on disk. */
 export interface Change {
   readonly text: string;
-  readonly state: "writing" | "saved" | "lost";
+  /** A repeated change was saved by a payment that had already run. */
+  readonly state: "writing" | "saved" | "repeated" | "lost";
 }
 
 /** A time during which the bank wasn't running. */
@@ -119,17 +120,21 @@ function outageAfter(old: Outage | null, time: Micros, world: World): Outage | n
   return old?.until === null && old.status === status ? old : { status, from: time, until: null };
 }
 
-function changesOf(writing: Writing): Change[] {
+function changesOf(writing: Writing, attempts: Attempts): Change[] {
   if (writing?.job.answer !== "Done") return [];
   const { job, phase, savesId } = writing;
   const { client, to, amount, id } = job.request;
-  const change = (text: string, isSaved: boolean): Change => ({
+  const isRepeat =
+    phase === "done" &&
+    attempts.findLast((one) => one.client === client && isCharged(one))?.result === "twice";
+  const moved = isRepeat ? "repeated" : "saved";
+  const change = (text: string, isSaved: boolean, saved: Change["state"] = "saved"): Change => ({
     text,
-    state: isSaved || phase === "done" ? "saved" : phase === "crashed" ? "lost" : "writing",
+    state: isSaved || phase === "done" ? saved : phase === "crashed" ? "lost" : "writing",
   });
   return [
-    change(`${client}\n−${amount}`, job.debited),
-    change(`${to}\n+${amount}`, job.credited),
+    change(`${client}\n−${amount}`, job.debited, moved),
+    change(`${to}\n+${amount}`, job.credited, moved),
     ...(savesId ? [change(`ID\n#${id}`, false)] : []),
   ];
 }
@@ -201,7 +206,7 @@ function bankAfter(
         ? Object.entries(table).map(([client, row]) => ({ client, ...row }))
         : null,
     keepsIdsInMemory: rules[DURABLE_DEDUPE] === false,
-    changes: showsWrites || !isAtomic ? changesOf(writing) : null,
+    changes: showsWrites || !isAtomic ? changesOf(writing, attempts) : null,
     isAtomic,
     missing: totalOf(opening) - totalOf(accounts) - moving,
   };

@@ -7,7 +7,6 @@ import {
   color,
   Emblem,
   ExampleTag,
-  Mark,
   Panel,
   Person,
   SCENERY,
@@ -107,7 +106,7 @@ function Goals(props: {
         />
         {isNext && <Chip x={pitch / 2 - 4} y={-6} text="Goal" hue="blue" look="solid" size={13} />}
         <Text x={pitch / 2 - 4} y={goals / 2 - 2} text={OUTCOMES[disaster][0]} size={font} />
-        {isFound && <Mark kind="check" x={pitch - 14} y={2} size={1.3 * font} />}
+        {isFound && <Chip x={pitch / 2 - 4} y={-6} text="Found" look="solid" size={13} />}
       </At>
     );
   });

@@ -164,6 +164,7 @@ function Ledger({ bank, width, height }: RoomProps) {
 const CHANGES = {
   writing: { hue: "gray", mark: "waiting" },
   saved: { hue: "good", mark: "check" },
+  repeated: { hue: "bad", mark: "alert" },
   lost: { hue: "bad", mark: "cross" },
 } as const;
 
@@ -215,7 +216,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
             width={boxWidth - 3}
             height={height - 24}
             hue={CHANGES[state].hue}
-            isDashed={state !== "saved"}
+            isDashed={state === "writing" || state === "lost"}
           />
           <Mark
             kind={CHANGES[state].mark}
@@ -232,7 +233,7 @@ function Writes({ bank: { changes, isAtomic, ids, keepsIdsInMemory }, width, hei
           y={height / 2 + 10}
           text={text}
           size={height > 100 ? 22 : width > 180 ? 16 : 13}
-          hue={state === "lost" ? "bad" : undefined}
+          hue={CHANGES[state].hue === "bad" ? "bad" : undefined}
         />
       ))}
     </>
