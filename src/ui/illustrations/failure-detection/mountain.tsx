@@ -161,13 +161,14 @@ function Bo(props: Props) {
 function Amy(props: Props) {
   const { facts, width } = props;
   const { you, isForChild } = useEnvironment();
-  const { suspects, silence, isShocked, isBlind } = stateOf(props);
+  const { status, suspects, silence, isShocked, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
   const left = suspects ? 0 : Math.max(0, facts.timeout - silence);
   const isBroke = !isForChild && facts.bill >= SAVINGS;
   const complaint = isBroke ? "I’m broke!" : isShocked && !isForChild && "How much?!";
   const isWorried = isForChild ? isShocked : suspects || left < 0.4e6;
   const mood = isBlind ? "neutral" : isWorried ? "worried" : complaint ? "sad" : "happy";
+  const isMistaken = status === "crashed" && !suspects && !complaint;
   const count = Math.floor(silence / 1e6);
   const countdown = isForChild ? (count > 0 ? `${count}…` : "Ready…") : `${seconds(left)} left`;
   const bill = isForChild ? "Oops!" : `−${dollars(facts.bill)}`;
@@ -179,12 +180,16 @@ function Amy(props: Props) {
       <Character id={AMY} mood={mood} size={size} />
       <Chip y={size / 2 + (isStrip ? 8 : 12)} text={you === AMY ? "You" : AMY} size={font} />
       {!isStrip && !isBlind && (
-        <Bubble
-          y={-size / 2 - 4}
-          text={suspects ? "He fell!" : complaint || "He’s fine"}
-          hue={suspects ? "orange" : complaint ? "bad" : "green"}
-          size={font}
-        />
+        <At y={-size / 2 - 4}>
+          <Bubble
+            text={suspects ? "He fell!" : complaint || "He’s fine"}
+            hue={suspects ? "orange" : complaint || isMistaken ? "bad" : "green"}
+            size={font}
+          />
+          {isMistaken && (
+            <Mark kind="cross" x={2.1 * font + 10} y={-1.2 * font - 19} size={1.2 * font} />
+          )}
+        </At>
       )}
       {!isBlind && (
         <At x={-1.14 * size} y={-0.02 * size}>

@@ -230,6 +230,14 @@ function Duel(props: Props) {
         at={(value) => [xOf(value), amy + 1.6 * font]}
         dial={createDial("Timeout", TIMEOUTS, [timeout, choose], (value) => `${value} s`)}
       />
+      {/* Covers the handle's dotted track where it runs along the timeout's bar. */}
+      <path
+        d={`M${xOf(0) + 7} ${amy + 1.6 * font} H${xOf(timeout) - 13}`}
+        strokeWidth={8}
+        strokeLinecap="butt"
+        pointerEvents="none"
+        style={{ stroke: color("orange") }}
+      />
       <Cheer when={isSent && timeout === gap} />
     </>
   );
