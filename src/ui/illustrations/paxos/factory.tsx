@@ -19,6 +19,7 @@ import { Desk } from "./parts/Desk.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 import { Intent } from "./parts/Intent.tsx";
 import { Starts } from "./parts/Starts.tsx";
+import { isTie } from "./parts/tie.ts";
 import { chipOf, Wire } from "./parts/Wire.tsx";
 
 const LEARNER_EMBLEMS = ["cook", "convenience-store"];
@@ -78,7 +79,15 @@ function newsIn(messages: readonly Traveler[]): readonly Traveler[] {
 }
 
 /** Says what is chosen. No node can see this. */
-function Verdict({ chosen }: { readonly chosen: readonly string[] }) {
+function Verdict({
+  chosen,
+  isTied,
+}: {
+  readonly chosen: readonly string[] | null;
+  readonly isTied: boolean;
+}) {
+  if (!chosen) return <Chip text="Chosen: ?" look="open" size={16} />;
+  if (isTied) return <Chip text="Chosen: none (a tie)" hue="bad" size={16} />;
   const hue = chosen.length > 1 ? "bad" : chosen[0] ? hueOf(chosen[0]) : "gray";
   return (
     <Chip
@@ -157,6 +166,11 @@ function Picture(props: PictureProps<Factory>) {
     ),
   );
   // The proposers' faces show the damage only after the last replies have arrived.
+  // With ballots, a later round can break a tie.
+  const isTied =
+    !hasBallots &&
+    chosen?.length === 0 &&
+    isTie(acceptors.filter((one) => !one.isDown).map(({ accepted }) => accepted?.value ?? null));
   const isDismayed =
     (chosen?.length ?? 0) > 1 &&
     proposers.every(
@@ -180,9 +194,9 @@ function Picture(props: PictureProps<Factory>) {
           )}
         </>
       )}
-      {chosen && deciding === null && (
+      {(chosen || facts.hasSecrets) && deciding === null && (
         <At x={width / 2} y={isWide ? 20 : 15}>
-          <Verdict chosen={chosen} />
+          <Verdict chosen={chosen} isTied={isTied} />
         </At>
       )}
       {ends
@@ -242,6 +256,7 @@ function Picture(props: PictureProps<Factory>) {
             hasBallots={hasBallots}
             isHidden={deciding !== null && deciding !== proposer.id}
             isDismayed={isDismayed}
+            isTied={isTied}
           />
           {isWide &&
             hasBallots &&

@@ -229,6 +229,7 @@ interface PartnerProps {
   /** Whether the batch is ruined. */
   readonly isDismayed: boolean;
   readonly isRejected?: boolean;
+  readonly isTied?: boolean;
 }
 
 /** Draws a proposer, who holds up a ballot in one hand and a fruit in the other. */
@@ -241,6 +242,7 @@ export function Partner({
   isHidden,
   isDismayed,
   isRejected,
+  isTied,
 }: PartnerProps) {
   const { you, nodeOf } = useEnvironment();
   const { id, state, ballot, proposal, wants } = proposer;
@@ -251,7 +253,7 @@ export function Partner({
     if (isHidden) return "neutral";
     if (isDown || isPaused) return "asleep";
     if (isDismayed) return "sad";
-    return isRejected && state !== "done" ? "worried" : undefined;
+    return (isRejected || isTied) && state !== "done" ? "worried" : undefined;
   };
   const hand = 0.5 * size;
   // Empty reports no longer matter once the proposer is done.
