@@ -126,3 +126,9 @@ test.each([
     ...rest,
   ]);
 });
+
+test("the screen misses only the orders that were published while it was down", () => {
+  expect(figureAt("2-away", 4.95, "topic")).toMatchObject({
+    facts: { readers: [{ kind: "screen", missed: ["Bob", "Cam"] }, { missed: [] }] },
+  });
+});

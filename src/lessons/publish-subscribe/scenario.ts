@@ -109,7 +109,7 @@ export const scenario = lesson({
     topic("group", "Which mailer serves whom?", "group"),
     topic("topic", "Who gets a coupon?"),
     topic("steps", "Two steps for every order", "steps"),
-    topic("generations", "Who owns P0 now?", "generations"),
+    topic("generations", "Just one partition: who owns it now?", "generations"),
     topic("backlog", "Is anyone still waiting?", "lag"),
     topic("owners", "Are the coupons going out?", "stalls"),
     topic("free-play", "Who gets a coupon? (a few recent orders)", "lab"),

@@ -45,6 +45,8 @@ export interface Reader {
   readonly task: Task | null;
   /** The names on the screen, or in the stock count. */
   readonly names: readonly string[];
+  /** The recent orders that were published during a screen's latest crash. */
+  readonly missed: readonly string[];
   /** The generation in which it got a partition, or null if it has none. */
   readonly generation: number | null;
   readonly isInSetup: boolean;
@@ -91,6 +93,9 @@ interface History extends Pick<Topic, "tallies" | "milestones"> {
   readonly orders: readonly Order[];
   readonly tasks: Readonly<Record<NodeId, Task | null>>;
   readonly counted: readonly string[];
+  /** When each node last crashed, and when it last restarted. */
+  readonly crashed: Readonly<Record<NodeId, Micros>>;
+  readonly restarted: Readonly<Record<NodeId, Micros>>;
 }
 
 const [MAX_SHELVES, MAX_READERS, MAX_ORDERS, MAX_ENTRIES] = [3, 3, 4, 6];
@@ -138,7 +143,8 @@ function currentTask(mailer: Consumer | null | undefined): Task | null {
   return entry ? { name: entry.key, isSent: mailer!.batch.length === 0, commit: "open" } : null;
 }
 
-function readersIn(world: World, { tasks, counted }: History, isLab: boolean): Reader[] {
+function readersIn(world: World, history: History, isLab: boolean): Reader[] {
+  const { tasks, counted, orders, crashed, restarted } = history;
   const most = isLab ? Infinity : MAX_READERS;
   // The screen gets a place only if the consumers leave one free.
   const nodes = [...screens.all(world), ...consumers.all(world).slice(0, most)].slice(-most);
@@ -146,11 +152,15 @@ function readersIn(world: World, { tasks, counted }: History, isLab: boolean): R
     const { id, kind, config } = node.spec;
     const claims = consumers.getContext(node)?.claims ?? [];
     const shown = screens.getContext(node)?.recent.map(({ key }) => key) ?? [];
+    const missed = orders.filter(
+      ({ placed }) => placed >= (crashed[id] ?? Infinity) && placed < (restarted[id] ?? 0),
+    );
     return {
       id,
       kind: kind === "subscriber" ? "screen" : config === MAIL ? "mailer" : "stock",
       task: isLab ? currentTask(consumers.getContext(node)) : (tasks[id] ?? null),
       names: kind === "subscriber" ? shown : counted,
+      missed: kind === "subscriber" ? missed.map(({ key }) => key) : [],
       generation: claims[0]?.since ?? null,
       expires: world.node(BROKER).timers.find((timer) => timer.id === id)?.time ?? null,
       isInSetup: claims.length > 0 && claims.every(({ ready }) => !ready),
@@ -197,10 +207,25 @@ export function topic(id: string, title: string, focus: Topic["focus"] = null) {
   return defineChecks<typeof logEvents, TopicMessage>().defineMetric<History>({
     id,
     current: true,
-    start: () => ({ orders: [], tallies: {}, tasks: {}, counted: [], milestones: [] }),
+    start: () => ({
+      orders: [],
+      tallies: {},
+      tasks: {},
+      counted: [],
+      crashed: {},
+      restarted: {},
+      milestones: [],
+    }),
     on: {
-      crash: (state, { node }) => note(state, node, "crashed"),
-      restart: (state, { node }) => ({ ...state, tasks: { ...state.tasks, [node]: null } }),
+      crash: (state, { node, time }) => ({
+        ...note(state, node, "crashed"),
+        crashed: { ...state.crashed, [node]: time },
+      }),
+      restart: (state, { node, time }) => ({
+        ...state,
+        tasks: { ...state.tasks, [node]: null },
+        restarted: { ...state.restarted, [node]: time },
+      }),
       deliver: {
         CommitReply: (state, { ok }, { node }) =>
           withTask(state, node, { commit: ok ? "saved" : "refused" }),

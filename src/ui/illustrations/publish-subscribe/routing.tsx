@@ -79,7 +79,7 @@ function Order({
       <Text y={4} text={`$${price}`} hue={isSent ? undefined : "gray"} isStruck={!isSent} />
       {isWaste && (
         <Explained as="Wasted copy: no one past this link wants the order">
-          <Emblem name="wastebasket" x={-33} size={24} />
+          <Emblem name="wastebasket" x={-36} size={19} />
         </Explained>
       )}
     </At>

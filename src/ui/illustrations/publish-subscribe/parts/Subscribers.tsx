@@ -167,6 +167,8 @@ export function Station(props: StationProps) {
   // The first scene compares the three subscribers, so a mailer without an event says "nothing" too.
   const heard = kind !== "mailer" ? names : facts.focus === "fan-out" && !reader.task ? [] : null;
   const copy = facts.focus === "fan-out" && heard ? (reader.task?.name ?? heard.at(-1)) : undefined;
+  const hasMissed = reader.missed.length > 0;
+  const blank = hasMissed ? `missed\n${reader.missed.join(", ")}` : "nothing";
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -232,10 +234,10 @@ export function Station(props: StationProps) {
         {!isUnseen && !isLab && !copy && status !== "crashed" && heard && (
           <Text
             y={-24}
-            text={heard.join(", ") || (reader.task ? `${reader.task.name}…` : "nothing")}
+            text={heard.join(", ") || (reader.task ? `${reader.task.name}…` : blank)}
             max={0.6 * width}
             size={isWide ? 16 : 13}
-            hue={heard.length > 0 ? undefined : "gray"}
+            hue={heard.length > 0 ? undefined : hasMissed ? "bad" : "gray"}
           />
         )}
       </At>
