@@ -27,7 +27,10 @@ export function moodOfAlice({ rounds, home }: Store): Mood | undefined {
   const read = rounds.findLast(
     ({ isWrite, stage, isOver }) => !isWrite && stage === "done" && isOver,
   );
-  return read && (read.city === home ? "happy" : "sad");
+  if (!read) return undefined;
+  if (read.city !== home) return "sad";
+  // The parcel was lucky if her write never reached its quorum.
+  return rounds.findLast(({ isWrite }) => isWrite)?.stage === "failed" ? "neutral" : "happy";
 }
 
 interface StreetProps {
