@@ -72,7 +72,8 @@ function SplitWrite({ facts, pipeline, width }: Props) {
       {...place}
       x={(ledger + width) / 2 - 16}
       text={`${isForChild ? `${noun} ` : "v"}${Math.max(saved, published)} ${isDone ? "" : "not "}${verb}`}
-      hue={isDone ? "good" : "bad"}
+      // Publishing an event that the log doesn't have is what corrupts the projection.
+      hue={isDone && saved > published ? "good" : "bad"}
       size={width > 500 ? 19 : 13}
     />
   ));
