@@ -397,13 +397,17 @@ function Losses(props: Props) {
   });
 }
 
-/** Returns a friend's mood, which sinks if both of the others picked the other restaurant. */
-function moodAmong(phones: readonly Phone[], phone: Phone): Mood {
+/** Returns whether both of the others picked the other restaurant. */
+function eatsAlone(phones: readonly Phone[], phone: Phone): boolean {
   const diners = phones.filter(({ dinner }) => dinner === "pizza" || dinner === "noodles");
-  const isAlone =
+  return (
     diners.length === phones.length &&
-    diners.every((one) => one === phone || one.dinner !== phone.dinner);
-  return isAlone && moodOf(phone) === "happy" ? "sad" : moodOf(phone);
+    diners.every((one) => one === phone || one.dinner !== phone.dinner)
+  );
+}
+
+function moodAmong(phones: readonly Phone[], phone: Phone): Mood {
+  return eatsAlone(phones, phone) && moodOf(phone) === "happy" ? "sad" : moodOf(phone);
 }
 
 /** Returns the facts to draw at a time. Just after a queue empties, they go through its deliveries one by one. */
@@ -466,6 +470,7 @@ function Picture(given: Props) {
               <Handset
                 phone={phone}
                 isHidden={deciding !== null && deciding !== phone.id}
+                isAlone={deciding === null && eatsAlone(facts.phones, phone)}
                 hasStamps={facts.hasStamps}
                 hasTray={facts.hasStamps || facts.isLab === true}
                 width={width}

@@ -3,7 +3,7 @@ import type { Phone } from "../../../../protocols/causal-broadcast/phones.ts";
 import { Emblem, Text } from "../../kit/index.ts";
 
 const DINNERS = {
-  undecided: [null, "No dinner plan", "gray"],
+  undecided: [null, "No plan yet", "gray"],
   pizza: ["pizza", "Pizza it is!", "ink"],
   noodles: ["steaming-bowl", "Noodles it is!", "ink"],
   "in-order": ["pizza", "Right order!", "good"],
@@ -13,9 +13,11 @@ const DINNERS = {
 /** Draws a dish and its label, upward from the origin. */
 export function Dinner({
   dinner,
+  isAlone,
   isLarge,
 }: {
   readonly dinner: NonNullable<Phone["dinner"]>;
+  readonly isAlone: boolean;
   readonly isLarge: boolean;
 }) {
   const [emblem, text, hue] = DINNERS[dinner];
@@ -23,7 +25,12 @@ export function Dinner({
   return (
     <>
       {emblem && <Emblem name={emblem} y={-2 * font - size / 2} size={size} />}
-      <Text y={-font - 3} text={text} hue={hue} size={font} />
+      <Text
+        y={-font - 3}
+        text={isAlone ? "Eats alone!" : text}
+        hue={isAlone ? "bad" : hue}
+        size={font}
+      />
     </>
   );
 }

@@ -75,6 +75,8 @@ interface HandsetProps {
   readonly hasTray: boolean;
   /** Blanks the screen, for a phone that the learner can't see. */
   readonly isHidden?: boolean;
+  /** Whether everyone else picked the other restaurant. */
+  readonly isAlone?: boolean;
   readonly width: number;
   readonly height: number;
 }
@@ -299,7 +301,7 @@ export function Handset(props: HandsetProps) {
       )}
       {dinner && !showsAgenda && !hasTray && !isHidden && !isOff && (
         <At y={height}>
-          <Dinner dinner={dinner} isLarge={isLarge} />
+          <Dinner dinner={dinner} isAlone={props.isAlone ?? false} isLarge={isLarge} />
         </At>
       )}
       {!ticket && !dinner && !hasTray && !isHidden && (
