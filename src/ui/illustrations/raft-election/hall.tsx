@@ -198,7 +198,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isHeard = (id: string): boolean =>
     messages.some(({ from, to, fate }) => from === id && to === deciding && fate === "flying");
   const sightOf = (id: string) => ((deciding ?? id) === id ? "all" : isHeard(id) ? "term" : "none");
-  const leaders = seated.filter(({ role }) => role === "leader").length;
+  const reigns = seated.filter(({ role }) => role === "leader").map(({ term }) => term);
+  const leaders = reigns.length;
+  const isTermShared = new Set(reigns).size < leaders;
   // A request for a vote describes the candidate's log, but not its votes.
   // In the lab, the box of a server that lost or stepped down stays only until there's a leader.
   const known = seated.filter(({ id, role }) =>
@@ -249,8 +251,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={width / 2}
           y={19}
-          text={leaders === 0 ? "no leader" : `${leaders} leaders`}
-          hue="warning"
+          text={
+            leaders === 0
+              ? "no leader"
+              : `${leaders} leaders${isTermShared || isLab ? "" : " (allowed)"}`
+          }
+          hue={isTermShared ? "bad" : "warning"}
           look="solid"
           size={17}
         />
