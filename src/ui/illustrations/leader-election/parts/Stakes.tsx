@@ -109,7 +109,10 @@ export function Stakes(props: StakesProps) {
                 height={isCrowded ? 18 : BILL_HEIGHT}
                 rx={3}
                 strokeWidth={2}
-                style={{ fill: tint("green", 0.3), stroke: color(hueOfRank(rank)) }}
+                style={{
+                  fill: tint(count > 1 ? "bad" : "green", 0.3),
+                  stroke: color(hueOfRank(rank)),
+                }}
               />
               <Text y={isCrowded ? -4 : 0} text={`${id}: $${rent}`} size={isCrowded ? 13 : 14} />
             </>
