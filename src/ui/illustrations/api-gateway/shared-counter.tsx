@@ -99,6 +99,7 @@ function Picture({ width, height }: PictureProps<null>) {
               height={0.45 * room}
               isHidden={false}
               isUndecided={false}
+              isBreached={isBuried}
             />
           </At>
         </g>

@@ -81,6 +81,10 @@ function emblemOf({ id, waiting, ok, failed }: Booth): string {
   return id === "tickets" ? "admission-tickets" : "clapper-board";
 }
 
+/** Returns whether Eve got in unchecked, or a flood has buried a service. */
+const isBreached = ({ keys, visits, booths }: Theater): boolean =>
+  (keys === null && visits["eve"]?.status === "200") || booths.some(({ waiting }) => waiting > 100);
+
 function Picture(props: PictureProps<Theater>) {
   const { facts, width } = props;
   const { isForChild, isChallenge, isPlanning, plan, actionOn, isCutEitherWay } = useEnvironment();
@@ -232,6 +236,7 @@ function Picture(props: PictureProps<Theater>) {
           <Entrance
             isHidden={props.deciding !== null && props.deciding !== gate.id}
             isUndecided={props.deciding !== null}
+            isBreached={isBreached(facts)}
             gate={gate}
             width={box.gate}
             height={gateHeight}

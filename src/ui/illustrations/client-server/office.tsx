@@ -142,7 +142,7 @@ function moodOf({ open, last, sold, sent, ended }: Customer, time: number, facts
     facts.waiting > 30 ||
     time - sent > LONG_WAIT * (facts.timeout ?? USUAL_TIMEOUT)
     ? "worried"
-    : "neutral";
+    : "waiting";
 }
 
 /** Returns what a lone customer says about her call. */

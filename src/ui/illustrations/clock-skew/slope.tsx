@@ -15,6 +15,7 @@ import {
   Scenery,
   SURFACE,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -225,6 +226,7 @@ function Picture(props: Props) {
     Math.min(now, (across * 1e6 * i) / SAMPLES),
   ).map((at) => place(at, heightAt(facts, at)));
   const [x, y] = ridge.at(-1)!;
+  const hasLoss = facts.writes.some(({ isLost }) => isLost);
   const frozen = facts.memories.map(
     ({ at, reading }) => `M${place(at, reading).join(" ")} H${place(Math.min(now, reading), 0)[0]}`,
   );
@@ -233,12 +235,12 @@ function Picture(props: Props) {
       <Scenery width={width} height={height} fill={SCENERY.sky} />
       <polygon
         points={[[left, floor], ...ridge, [x, floor]].join(" ")}
-        style={{ fill: SCENERY.grass }}
+        style={{ fill: hasLoss ? tint("bad", 0.25) : SCENERY.grass }}
       />
       <polyline
         points={ridge.join(" ")}
         strokeWidth={5}
-        style={{ fill: "none", stroke: color("green") }}
+        style={{ fill: "none", stroke: color(hasLoss ? "bad" : "green") }}
       />
       <path d={frozen.join(" ")} strokeWidth={11} style={{ stroke: color("cyan") }} />
       <Axes {...props} />

@@ -126,8 +126,10 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
     !isLeaving && (facts.showsAll ?? facts.table === "on call") && facts.rows[id] === "off";
   const node = nodeOf(id);
   const isDown = node?.status === "crashed";
-  // The database reports no anomaly, so the doctor sees an ordinary answer.
-  const isFooled = !facts.showsAll && facts.steps.some(({ by, anomaly }) => by === id && anomaly);
+  // The database reports no anomaly, so the doctor sees an ordinary answer. A lost update fools both.
+  const isFooled =
+    !facts.showsAll &&
+    facts.steps.some(({ by, anomaly }) => anomaly === "lost update" || (by === id && anomaly));
   const answer = isFooled && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
   const reaction = isDown || deciding !== null ? null : reactionOf(side, props);
   const isAnswered = props.messages.some(({ to, fate }) => to === id && fate === "flying");
@@ -159,7 +161,9 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
             id={id}
             size={80}
             shirt={HUES[side]}
-            mood={reaction?.mood ?? (deciding !== null || answer ? "neutral" : undefined)}
+            mood={
+              reaction?.mood ?? (deciding === null ? (answer ? "waiting" : undefined) : "neutral")
+            }
           />
           {!isForChild && !isAway && (
             <g strokeWidth={2.2} style={{ fill: "none", stroke: EDGE }}>

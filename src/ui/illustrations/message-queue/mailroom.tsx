@@ -286,6 +286,9 @@ function Picture(props: PictureProps<Mailroom>) {
                 isWide={isWide}
                 isUnseen={isSecret}
                 isStranded={facts.isOutOfMemory}
+                isDuplicate={facts.fans.some(
+                  (one) => one.name === desk.job?.name && one.tickets > 1,
+                )}
               />
             </At>
             <Chute

@@ -49,7 +49,7 @@ function Counter({
       <Storefront width={width} height={height} hue={hueAt("pay")} isAlarmed={isLate} />
       <Text x={width / 2} y={25} text={you === "pay" ? "You" : "pay"} size={isRoomy ? 18 : 14} />
       <At x={0.72 * width} y={desk - size / 2}>
-        <Uniformed look={6} size={size} hue={hueAt("pay")} mood="neutral" />
+        <Uniformed look={6} size={size} hue={hueAt("pay")} mood={isLate ? "worried" : "neutral"} />
       </At>
       <rect
         x={4}

@@ -74,13 +74,22 @@ interface StubProps {
   readonly size: number;
   /** Whether a crash has stopped the work, although the record still says that it's in progress. */
   readonly isInterrupted: boolean;
+  /** Whether it completed a job that an earlier task had already completed. */
+  readonly isDuplicate: boolean;
 }
 
 const OPEN_STATES: readonly TaskState[] = ["submitted", "working", "input-required"];
 
 /** Draws a task's record, from the middle of its left edge. */
-function Stub({ ticket: { number, job, state }, width, size, hasId, isInterrupted }: StubProps) {
-  const hue = isInterrupted ? "gray" : STATE_HUES[state];
+function Stub({
+  ticket: { number, job, state },
+  width,
+  size,
+  hasId,
+  isInterrupted,
+  isDuplicate,
+}: StubProps) {
+  const hue = isInterrupted ? "gray" : isDuplicate ? "bad" : STATE_HUES[state];
   const { isForChild } = useEnvironment();
   const half = 1.35 * size;
   return (
@@ -144,6 +153,10 @@ export function Agent({
   const text = room > 140 ? 17 : 13;
   const step = 2.7 * text + 6;
   const shown = isHidden || isBidding ? [] : tickets.slice(-Math.max(1, Math.floor(row / step)));
+  const completed = tickets.filter((one) => one.state === "completed");
+  const duplicates = new Set(
+    completed.filter((one) => completed.find(({ job }) => job === one.job) !== one),
+  );
   const left = size / 2 + 8;
   const state = shown.at(-1)?.state;
   const face = state
@@ -184,6 +197,7 @@ export function Agent({
             width={room}
             size={text}
             isInterrupted={showsInterruption && isDown && OPEN_STATES.includes(ticket.state)}
+            isDuplicate={duplicates.has(ticket)}
           />
         </At>
       ))}

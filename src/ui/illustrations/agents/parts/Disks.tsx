@@ -22,7 +22,7 @@ interface StoreProps {
 
 /** Draws a memory chip below the origin. Without a text, a crash has erased it. */
 function Memory({ text, width, height, size }: StoreProps) {
-  const hue = text === null ? "bad" : "green";
+  const hue = text === null ? "bad" : "blue";
   return (
     <>
       <path

@@ -74,7 +74,7 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
           <Chip
             y={0.25 * size + (size > 47 ? 29 : 26)}
             text={isForChild ? simple! : ((size > 47 ? MEANINGS[text] : undefined) ?? text)}
-            hue={hue}
+            hue={id === "eve" && hue === "good" ? "bad" : hue}
             look="solid"
             size={13}
           />
@@ -101,10 +101,19 @@ interface EntranceProps {
   readonly isHidden: boolean;
   /** A question mark replaces the barrier while the learner decides. */
   readonly isUndecided: boolean;
+  /** Whether an intruder or a flood got through. */
+  readonly isBreached?: boolean;
 }
 
 /** Draws a gateway as a doorway with a doorkeeper, whose barrier drops to turn a request away. */
-export function Entrance({ gate, width, height, isHidden, isUndecided }: EntranceProps) {
+export function Entrance({
+  gate,
+  width,
+  height,
+  isHidden,
+  isUndecided,
+  isBreached = false,
+}: EntranceProps) {
   const { isForChild, nodeOf, you } = useEnvironment();
   const isUp = (nodeOf(gate.id)?.status ?? "up") === "up";
   const [half, top, low] = [0.34 * width, 18 - height / 2, height / 2 - 37];
@@ -132,7 +141,7 @@ export function Entrance({ gate, width, height, isHidden, isUndecided }: Entranc
           x={0.2 * half}
           y={low - keeper / 2}
           size={keeper}
-          mood={!isUp ? "asleep" : gate.isShut ? "neutral" : "happy"}
+          mood={!isUp ? "asleep" : isBreached ? "worried" : gate.isShut ? "neutral" : "happy"}
         />
       )}
       {isUndecided ? (

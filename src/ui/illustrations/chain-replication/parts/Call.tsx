@@ -19,16 +19,28 @@ interface CallProps {
   readonly elbow: number;
   readonly hasLabel: boolean;
   readonly isAtGate: boolean;
+  /** The gate in the latest answer to a read, if that answer was stale. */
+  readonly staleGate: string | null;
 }
 
-/** Draws a client's latest message on one wire that points at its recipient. A gate number keeps its color. */
-export function Call({ client, message, from, to, elbow, hasLabel, isAtGate }: CallProps) {
+/** Draws a client's latest message on one wire that points at its recipient. A gate number keeps its color, unless it was a stale answer. */
+export function Call({
+  client,
+  message,
+  from,
+  to,
+  elbow,
+  hasLabel,
+  isAtGate,
+  staleGate,
+}: CallProps) {
   const { actionOn, isCutEitherWay } = useEnvironment();
   const { label, fate } = message;
   const isRequest = message.from === client;
   const server = isRequest ? message.to : message.from;
   const value = /^\d+$/.test(label) ? label : undefined;
-  const hue = value === undefined ? "blue" : hueOf(value);
+  const isStale = !isRequest && fate === "arrived" && label === staleGate;
+  const hue = isStale ? "bad" : value === undefined ? "blue" : hueOf(value);
   const [tail, tip] = isRequest ? [from, to] : [to, from];
   // A message can use the whole length of a straight wire that has no gates beside it.
   const start: Point = !isAtGate && from[0] === to[0] ? from : [from[0], elbow];

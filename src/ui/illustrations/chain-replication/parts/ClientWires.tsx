@@ -60,6 +60,7 @@ export function ClientWires({ scene }: SceneProps) {
           key={client}
           client={client}
           message={message}
+          staleGate={last?.isRight === false ? last.gate : null}
           from={[riser, foot]}
           to={portOf(server)}
 

@@ -32,6 +32,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const clerk = Math.min(0.62 * width, sill - 48);
   const isShut = isHidden || status === "crashed";
   const isTwice = !isLookup && customers.length === 1 && sold > 1;
+  const hasFailed = isTwice || (customers.length === 1 && customers[0]?.last === "gave up");
   const bill = customers.length === 1 && load === 0 && !isForChild ? `: $${PRICE * sold}` : "";
   const down = isForChild ? "Asleep" : "Down";
   const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: down }[status];
@@ -80,7 +81,13 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
           y={sill - clerk / 2}
           size={clerk}
           mood={
-            status === "paused" ? "asleep" : waiting > 8 ? "worried" : isTwice ? "neutral" : "happy"
+            status === "paused"
+              ? "asleep"
+              : waiting > 8
+                ? "worried"
+                : hasFailed
+                  ? "waiting"
+                  : "happy"
           }
         />
       )}

@@ -231,7 +231,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     >
       {isStuck && status === "up" && !facts.isLab && <Cobweb size={size} />}
       <At opacity={status === "crashed" ? 0.45 : 1}>
-        <Person id={id} size={size} mood={mood} />
+        <Person id={id} size={size} mood={isRival && mood === "neutral" ? "worried" : mood} />
       </At>
       {status === "paused" &&
         (isNap ? (

@@ -69,6 +69,8 @@ interface WorkerProps {
   readonly isUnseen: boolean;
   /** Whether the broker has stopped handing out jobs. */
   readonly isStranded: boolean;
+  /** Whether its job has been done more than once. */
+  readonly isDuplicate: boolean;
 }
 
 /** Draws a worker whose desk is centered on x = 0 and stands on y = 0. */
@@ -79,6 +81,7 @@ export function Worker({
   isUnseen,
   hasTimer,
   isStranded,
+  isDuplicate,
 }: WorkerProps) {
   const { nodeOf, isForChild, isLab } = useEnvironment();
   const node = nodeOf(id);
@@ -91,6 +94,7 @@ export function Worker({
   const note = status === "up" ? work === "stuck" && work : isForChild ? "asleep" : status;
   const label = isWide && note && !isUnseen ? `${id}: ${note}` : id;
   const isDown = status === "crashed" && !isUnseen;
+  const sentHue = isDuplicate ? "bad" : "good";
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -139,13 +143,13 @@ export function Worker({
       {job && !isUnseen && work === "sent" && (
         <At x={item} y={top}>
           <At y={isWide ? -38 : -30} scale={zoom}>
-            {isForChild ? <Bell /> : <Envelope hue="good" size={36} />}
+            {isForChild ? <Bell /> : <Envelope hue={sentHue} size={36} />}
           </At>
           <Text
             y={-10}
             text={isWide ? `${isForChild ? "for" : "sent to"} ${job.name}` : job.name}
             size={isWide ? 14 : 13}
-            hue="good"
+            hue={sentHue}
           />
         </At>
       )}

@@ -30,6 +30,8 @@ const FACES: Readonly<Record<Expression, string>> = {
   retired: `M-27 17 H27 M-20 20 h15 l-3 6 h-9 z M20 20 h-15 l3 6 h9 z M-18 23 h11 M18 23 h-11 ${SMILE}`,
   down: "M-18 17 l10 10 m0 -10 l-10 10 M8 17 l10 10 m0 -10 l-10 10 M-7 37 h14",
 };
+/** The face of a removed server that is no longer running. */
+const SWITCHED_OFF = "M-19 21 q6 7 12 0 M7 21 q6 7 12 0 M-6 35 q6 2 12 0";
 
 interface BodyProps {
   readonly id: string;
@@ -38,10 +40,11 @@ interface BodyProps {
   readonly leftFill?: string | undefined;
   readonly expression: Expression;
   readonly isRaised: boolean;
+  readonly isRemoved?: boolean;
 }
 
 /** Draws a robot that is 84 units tall, without its name. */
-export function Body({ id, fill, leftFill, expression, isRaised }: BodyProps) {
+export function Body({ id, fill, leftFill, expression, isRaised, isRemoved = false }: BodyProps) {
   const { isForChild } = useEnvironment();
   const isDown = expression === "down";
   return (
@@ -81,7 +84,11 @@ export function Body({ id, fill, leftFill, expression, isRaised }: BodyProps) {
               rx={10}
               style={{ fill: isDown ? SCENERY.metal : SURFACE }}
             />
-            <path d={FACES[expression]} strokeWidth={3.4} fill="none" />
+            <path
+              d={isDown && isRemoved ? SWITCHED_OFF : FACES[expression]}
+              strokeWidth={3.4}
+              fill="none"
+            />
           </>
         )}
       </g>
@@ -125,7 +132,14 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
         height={size + 5}
       >
         <At scale={size / 84}>
-          <Body id={id} fill={fill} leftFill={leftFill} expression={face} isRaised={isRaised} />
+          <Body
+            id={id}
+            fill={fill}
+            leftFill={leftFill}
+            expression={face}
+            isRaised={isRaised}
+            isRemoved={member.isRemoved}
+          />
           {isDown &&
             (isForChild ? (
               <Emblem name="zzz" x={34} y={4} size={30} />

@@ -2,7 +2,7 @@
 import type { Assembly, Council } from "../../../../lessons/raft-membership/illustrations.ts";
 import { At, Chip, color, Mark, SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { hueOfList } from "./List.tsx";
-import { shortfallOf } from "./reactions.ts";
+import { isSplit, shortfallOf } from "./reactions.ts";
 
 export const titleOf = ({ age, owner }: Council): string =>
   age === null ? `${owner}’s list` : `${age} list`;
@@ -31,7 +31,7 @@ export function Verdict({ council, facts, isBare, prefix = "", ...place }: Verdi
   const words = {
     ...place,
     text: prefix + (problem ?? "majority"),
-    hue: problem ? "warning" : "good",
+    hue: problem ? "warning" : isSplit(facts) ? "bad" : "good",
   } as const;
   return isBare ? <Text {...words} /> : <Chip {...words} look={problem ? "open" : "solid"} />;
 }

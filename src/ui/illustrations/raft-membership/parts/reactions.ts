@@ -11,6 +11,14 @@ export type Expression = "calm" | "glad" | "worried" | "angry" | "retired" | "do
 export const shortfallOf = ({ voters, backers }: Council): number =>
   Math.max(0, Math.floor(voters.length / 2) + 1 - backers.length);
 
+/** Returns whether two servers each have a majority, and the two majorities share no voter. */
+export function isSplit({ councils }: Pick<Assembly, "councils">): boolean {
+  const won = councils.filter((council) => shortfallOf(council) === 0);
+  return won.some((a) =>
+    won.some((b) => a.owner !== b.owner && !a.backers.some((id) => b.backers.includes(id))),
+  );
+}
+
 /** Returns whether a server lacks a majority and has no way to reach one. */
 const isShort = ({ id }: Member, { councils }: Assembly) =>
   councils.some((council) => council.owner === id && council.isBlocked && shortfallOf(council) > 0);
