@@ -74,7 +74,7 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
           <Chip
             y={0.25 * size + (size > 47 ? 29 : 26)}
             text={isForChild ? simple! : ((size > 47 ? MEANINGS[text] : undefined) ?? text)}
-            hue={id === "eve" && hue === "good" ? "bad" : hue}
+            hue={hue}
             look="solid"
             size={13}
           />
