@@ -169,7 +169,7 @@ function Picture(props: PictureProps<boolean>) {
                 y={0.61 * height - 60 * scale}
                 width={88 * scale}
                 height={124 * scale}
-                fill="transparent"
+                fillOpacity={0}
               />
             </Grab>
           ))}
