@@ -102,7 +102,7 @@ function Picture(props: PictureProps<boolean>) {
   const xOf = (place: number): number => width * (0.133 + 0.245 * place);
   const move = (step: Step, place: number): void =>
     setChosen((all) => all.filter((one) => one !== step).toSpliced(place, 0, step));
-  /** The place that the card in the learner's hand started from. */
+  /** The position of the dragged card when the drag began. */
   const origin = useRef<number | null>(null);
   const carry = (step: Step, { offset: [dx] }: Drag): void => {
     origin.current ??= order.indexOf(step);
