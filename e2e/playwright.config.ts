@@ -57,12 +57,8 @@ export default defineConfig({
       ],
     },
   },
+  // The longest tests run first, so that no worker is left idle at the end.
   projects: [
-    {
-      name: "desktop",
-      use: { ...devices["Desktop Chrome"], viewport: { width: 1440, height: 900 } },
-      testIgnore: [/\.mobile\.spec\.ts$/, /every-lesson\.spec\.ts$/],
-    },
     {
       name: "lessons",
       use: { ...devices["Desktop Chrome"], viewport: { width: 1440, height: 900 } },
@@ -70,6 +66,11 @@ export default defineConfig({
       snapshotPathTemplate: "{testDir}/screenshots/{arg}{ext}",
     },
     { name: "mobile", use: { ...devices["Pixel 7"] }, testMatch: /\.mobile\.spec\.ts$/ },
+    {
+      name: "desktop",
+      use: { ...devices["Desktop Chrome"], viewport: { width: 1440, height: 900 } },
+      testIgnore: [/\.mobile\.spec\.ts$/, /every-lesson\.spec\.ts$/],
+    },
   ],
   webServer: {
     // The site is built with relative URLs (base "./"), so `--base` only changes the path at which it's served.

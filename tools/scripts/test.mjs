@@ -8,6 +8,7 @@
  *     npm test -- --only lint,unit              only these stages
  *     npm test -- --only e2e-slow --shard 1/4   a quarter of a stage's tests
  *     npm test -- --seeds 500                   this many seeds of random faults per lesson
+ *     npm test -- --only e2e-slow --minutes 20  as many browser tests as fit
  */
 import { ensureBrowser } from "./browser.mjs";
 import { checkBudget } from "./budget.mjs";
@@ -33,7 +34,15 @@ function runBrowserTests(filter) {
   ensureBrowser();
   return (
     ensureBuilt("page") ||
-    runTool("@playwright/test", ["test", "--config", "e2e", filter, "@fast", ...shardArgs])
+    runTool("@playwright/test", [
+      "test",
+      "--config",
+      "e2e",
+      filter,
+      "@fast",
+      ...shardArgs,
+      ...limitArgs,
+    ])
   );
 }
 
@@ -105,14 +114,15 @@ const STAGES = [
   { name: "browsers", tier: "full", title: "Firefox and WebKit", run: runOtherBrowsers },
 ];
 const NAMES = STAGES.map(({ name }) => name);
-const USAGE = `Usage: npm test -- [--tier fast|slow|full] [--only STAGE,…] [--shard I/N] [--seeds N]. The stages are ${NAMES.join(", ")}.`;
+const USAGE = `Usage: npm test -- [--tier fast|slow|full] [--only STAGE,…] [--shard I/N] [--seeds N] [--minutes N]. The stages are ${NAMES.join(", ")}.`;
 
 const {
   tier = "fast",
   only,
   shard,
   seeds,
-} = readOptions(["tier", "only", "shard", "seeds"], USAGE);
+  minutes,
+} = readOptions(["tier", "only", "shard", "seeds", "minutes"], USAGE);
 if (!["fast", "slow", "full"].includes(tier)) badUsage(`Unknown tier '${tier}'. ${USAGE}`);
 const wanted = only?.split(",");
 const unknown = wanted?.find((name) => !NAMES.includes(name));
@@ -120,6 +130,12 @@ if (unknown !== undefined) badUsage(`Unknown stage '${unknown}'. ${USAGE}`);
 if (shard !== undefined && !/^[1-9]\d*\/[1-9]\d*$/.test(shard))
   badUsage(`--shard must look like 1/4, not '${shard}'. ${USAGE}`);
 const shardArgs = shard === undefined ? [] : [`--shard=${shard}`];
+if (minutes !== undefined && !/^[1-9]\d*$/.test(minutes))
+  badUsage(`--minutes must be a positive integer, not '${minutes}'. ${USAGE}`);
+const limitArgs =
+  minutes === undefined
+    ? []
+    : [`--global-timeout=${Number(minutes) * 60_000}`, "--add-reporter=./e2e/time-limit.ts"];
 if (seeds !== undefined) {
   if (!/^[1-9]\d*$/.test(seeds))
     badUsage(`--seeds must be a positive integer, not '${seeds}'. ${USAGE}`);
