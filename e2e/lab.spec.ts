@@ -243,6 +243,16 @@ test("one explanation level applies to the pane, the log, the lesson, and the gl
   await expect(level("Like I’m five")).toBeChecked();
 });
 
+test("a child's clock shows whole seconds", async ({ page }) => {
+  const lab = new Lab(page);
+  const clock = page.getByRole("region", { name: "Playback controls" }).locator("time");
+  await lab.open("cap");
+  await lab.goTo(2.2);
+  await expect(clock).toHaveText(/^2\.2\ss$/);
+  await page.getByRole("radio", { name: "Like I’m five" }).check();
+  await expect(clock).toHaveText(/^2\ss$/);
+});
+
 test("“More tools” remembers that it was opened, and Ctrl K reaches what it hides", async ({
   page,
 }) => {

@@ -48,6 +48,9 @@ test.describe("on a phone", () => {
       const explanation = page.getByRole("heading", { name: "Why that works" });
       const offers = await page.getByRole("button", { name: "Show the explanation" }).count();
       await expect(explanation).toHaveCount(0);
+      // If an exercise follows the puzzle, it's announced only once the puzzle is solved.
+      const preview = page.getByText("Up next: an exercise");
+      await expect(preview).toBeHidden();
       for (const move of moves) {
         await play(picture, move);
         await expectLegibleCloseUps(page, `after ${String(move)}`);
@@ -55,6 +58,7 @@ test.describe("on a phone", () => {
       await expect(puzzle).toHaveAttribute("data-puzzle", "solved");
       await expect(page.getByRole("banner")).toContainText(/1\/\d+ stars/);
       await expect(explanation).toHaveCount(offers);
+      await expect(preview.filter({ visible: false })).toHaveCount(0);
       await page.setViewportSize(SCREENS.laptop);
       await expectLegibleCloseUps(page, "solved on a laptop");
     });

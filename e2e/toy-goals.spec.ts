@@ -124,7 +124,8 @@ test("the exercise after a toy is announced once the toy's goals are met", async
   await page.emulateMedia({ reducedMotion: "reduce" });
   await page.goto("./#/global-snapshot?scene=4.4");
   await expect(page.getByRole("region", { name: "Goals" })).toContainText("Goals: 0 of");
-  await expect(preview).toHaveCount(0);
+  await expect(preview).toBeAttached();
+  await expect(preview).toBeHidden();
   await meetGoals(page, last.outcomes!);
   await expect(preview).toBeVisible();
 });

@@ -4,7 +4,6 @@ import { ExerciseControls } from "./ExerciseControls.tsx";
 import { RolePlayCard } from "./RolePlayCard.tsx";
 import { RolePlayControls } from "./RolePlayControls.tsx";
 import styles from "./Scenes.module.css";
-import { useStars } from "./Stars.tsx";
 import { Text } from "./Text.tsx";
 import { useLessonPlayer } from "./use-lesson-player.ts";
 
@@ -26,24 +25,21 @@ export function Turn({ part }: TurnProps) {
     answer,
   } = useStore(useLessonPlayer().state);
   const { turn, rolePlay, parts } = lesson?.scenes[scene] ?? {};
-  const stars = useStars();
   if (part === "controls") return role ? <RolePlayControls /> : <ExerciseControls />;
   if (turn && exercise) return <ExerciseCard exercise={turn} />;
   if (rolePlay && role) return <RolePlayCard rolePlay={rolePlay} role={role} />;
   const here = parts?.[step];
-  // A toy or a puzzle is already a task, so a second one would compete until the first is done.
-  const current = toy ? "experiment" : here?.type === "beat" && here.isPuzzle ? "puzzle" : null;
-  const isDone = stars.some((star) => star.scene === scene && star.what === current && star.earned);
-  if (current && !isDone) return null;
+  const followsTask = toy !== null || (here?.type === "beat" && here.isPuzzle === true);
   const isUnanswered = here?.type === "question" && !(answer && here.answers[answer.option]?.right);
   return (
     <section
       className={styles.offer}
       aria-label="Your turn"
+      data-follows-task={followsTask}
       // The task could give away how the step ends, or the answer. It keeps its place so that the legend holds still.
       style={{ visibility: settled && !isUnanswered ? undefined : "hidden" }}
     >
-      <h3 className={styles.where}>Up next: {current ? "an exercise" : "your turn"}</h3>
+      <h3 className={styles.where}>Up next: {followsTask ? "an exercise" : "your turn"}</h3>
       <Text html={(turn ?? rolePlay)?.task ?? ""} />
     </section>
   );
