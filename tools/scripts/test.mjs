@@ -135,7 +135,10 @@ if (minutes !== undefined && !/^[1-9]\d*$/.test(minutes))
 const limitArgs =
   minutes === undefined
     ? []
-    : [`--global-timeout=${Number(minutes) * 60_000}`, "--add-reporter=./e2e/time-limit.ts"];
+    : [
+        `--global-timeout=${Number(minutes) * 60_000}`,
+        "--add-reporter=./tools/scripts/time-limit.ts",
+      ];
 if (seeds !== undefined) {
   if (!/^[1-9]\d*$/.test(seeds))
     badUsage(`--seeds must be a positive integer, not '${seeds}'. ${USAGE}`);
