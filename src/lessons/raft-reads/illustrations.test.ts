@@ -30,10 +30,11 @@ test("a new leader has no read index until its no-op is committed", () => {
 test.each([
   ["1-ask-anybody", 4.4, "Any server answers from its own board"],
   ["2-a-leader-too-many", 7.8, "Only a leader answers reads"],
-  ["2-logged-read", 7.9, "Each read must commit like a write"],
+  ["2-logged-read", 7.9, "Each read is logged, so it needs a majority"],
   ["4-no-answer", 7.865, "The leader checks before it answers"],
-  ["5-a-new-leader", 7.9, "A new leader commits its no-op first"],
-  ["7-a-slow-clock", 7.6, "A lease lets the leader skip its check"],
+  ["5-too-soon", 7.9, "A new leader answers without waiting"],
+  ["5-a-new-leader", 7.9, "A new leader first commits an empty entry (no-op)"],
+  ["7-a-slow-clock", 7.6, "A lease: followers promise not to elect a rival"],
   ["11-a-follower-waits", 1.185, "Followers check with the leader first"],
 ])("the title of %s names its read method, except in a role-play", (run, seconds, title) => {
   const played = play(scenario, `${run}.txt`, seconds);

@@ -48,6 +48,8 @@ export interface Handover {
 export interface Airport extends Tour {
   readonly desks: readonly Desk[];
   readonly usesLeases: boolean;
+  /** Whether any server answers from its own board, without a check. */
+  readonly readsLocally: boolean;
 }
 
 function checkOf({ id, reads, served, answeredRound }: RaftContext): Desk["check"] {
@@ -89,16 +91,19 @@ function methodOf(world: World, desks: readonly Desk[]): string {
   if (!raft) return QUESTION;
   const reads = readsOf(raft);
   if (reads === "follower") return "Any server answers from its own board";
-  if (reads === "log") return "Each read must commit like a write";
-  if (!ruleOn(raft, "read-index")) return "Only a leader answers reads";
-  if (reads === "lease") return "A lease lets the leader skip its check";
+  if (reads === "log") return "Each read is logged, so it needs a majority";
+  if (!ruleOn(raft, "read-index"))
+    return desks.some(({ role }) => role === "down")
+      ? "A new leader answers without waiting"
+      : "Only a leader answers reads";
+  if (reads === "lease") return "A lease: followers promise not to elect a rival";
   if (usesFollowerReadIndex(raft)) return "Followers check with the leader first";
   const needsNoOp = ({ check, log }: Desk) =>
     check !== null &&
     (check.readIndex === null ||
       log.some(({ index, text }) => index === check.readIndex && text === "no-op"));
   return desks.some(needsNoOp)
-    ? "A new leader commits its no-op first"
+    ? "A new leader first commits an empty entry (no-op)"
     : "The leader checks before it answers";
 }
 
@@ -108,7 +113,8 @@ const DESKS = 3;
 const boards = tourMetric("airport", (world, tour): Illustration<Airport> | null => {
   const servers = serversOf(world);
   if (servers.length > DESKS) return null;
-  const usesLeases = servers.map(raftOf).some((raft) => raft && readsOf(raft) === "lease");
+  const methods = new Set(servers.map(raftOf).map((raft) => raft && readsOf(raft)));
+  const [usesLeases, readsLocally] = [methods.has("lease"), methods.has("follower")];
   const desks = servers.map((node): Desk => {
     const raft = raftOf(node);
     const city = raft?.machine.store["x"];
@@ -124,7 +130,7 @@ const boards = tourMetric("airport", (world, tour): Illustration<Airport> | null
     type: "illustration",
     name: "raft-reads/airport",
     title: QUESTION,
-    facts: { ...tour, desks, usesLeases },
+    facts: { ...tour, desks, usesLeases, readsLocally },
   };
 });
 

@@ -17,7 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { isReply, wordFor } from "../raft-replication/parts/traffic.ts";
-import { Board, Checklist } from "./parts/Board.tsx";
+import { Board, Checklist, LoggedRead } from "./parts/Board.tsx";
 import { Cheer } from "./parts/Cheer.tsx";
 import { BOBS_CHOICES, Gates, useGates } from "./parts/Gates.tsx";
 import { Hourglass } from "./parts/Hourglass.tsx";
@@ -328,8 +328,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const propOf = (desk: Desk) => {
     if (deciding !== null || desk.role === "down") return null;
     if (facts.usesLeases) return <Hourglass desk={desk} time={time} isWide={isWide} />;
-    return desk.check && <Checklist desk={desk} check={desk.check} ids={ids} isWide={isWide} />;
+    if (desk.check) return <Checklist desk={desk} check={desk.check} ids={ids} isWide={isWide} />;
+    return isWide && !isLab && !isForChild && <LoggedRead desk={desk} desks={facts.desks} />;
   };
+  // Without a check, a follower's answer is right only because its board happens to be up to date.
+  const isLucky =
+    facts.readsLocally &&
+    facts.clients.some((client) => hasLanded(client) && client.flewTo === facts.show);
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -391,6 +396,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 deciding === null &&
                 facts.desks.some(({ role, term }) => role === "leader" && term > desk.term)
               }
+              isCaughtUp={isLucky && desk.role === "follower" && desk.city === facts.show}
               isPlain={facts.usesLeases && !isLab}
               isStale={deciding === null && (!isLab || isAlone(desk.id)) && isStale(desk, facts)}
             />

@@ -33,6 +33,8 @@ interface BoardProps {
   /** Hides everything but the name, from a learner who plays another server. */
   readonly isUnknown: boolean;
   readonly isStale: boolean;
+  /** Points out that a follower's board is up to date. */
+  readonly isCaughtUp?: boolean;
   /** Whether another server leads a newer term. */
   readonly isDeposed?: boolean;
   /** Leaves out the log, and gives its room to the screen. */
@@ -105,7 +107,16 @@ function Throttle({ desk: { id, speed }, width }: Pick<BoardProps, "desk" | "wid
 }
 
 /** Draws a server. Its screen shows the city that it has applied, and its log is underneath. */
-export function Board({ desk, width, height, isUnknown, isStale, isDeposed, isPlain }: BoardProps) {
+export function Board({
+  desk,
+  width,
+  height,
+  isUnknown,
+  isStale,
+  isCaughtUp,
+  isDeposed,
+  isPlain,
+}: BoardProps) {
   const { isForChild, isPlanning, you, nodeOf, dialFor } = useEnvironment();
   const { id, term, city } = desk;
   // The exercise about clocks leaves the first leader's clock alone.
@@ -210,6 +221,9 @@ export function Board({ desk, width, height, isUnknown, isStale, isDeposed, isPl
           />
         </Explained>
       )}
+      {isLit && isCaughtUp && isWide && !isForChild && (
+        <Chip x={-12} y={header / 2 - low} text="caught up" hue="good" look="solid" size={13} />
+      )}
       {role === "leader" && (
         <Explained
           as={Boolean(isDeposed) && "Gray crown: this leader was replaced, but doesn’t know it"}
@@ -228,7 +242,7 @@ export function Board({ desk, width, height, isUnknown, isStale, isDeposed, isPl
 
 /** Draws the two questions of ReadIndex on a clipboard, with the servers that have confirmed a leader, or with how far a follower has applied its log. */
 export function Checklist({
-  desk: { role, commitIndex },
+  desk: { role, commitIndex, log },
   check,
   ids,
   isWide,
@@ -244,7 +258,10 @@ export function Checklist({
   const isBacked = 2 * backers.length > ids.length;
   const isReady = readIndex !== null && (isLeader ? isBacked : commitIndex >= readIndex);
   const hue = isReady ? "good" : "warning";
-  const status = isReady ? "can answer" : isLeader && !isNoted ? "no-op first" : "must wait";
+  const noOp = log.findLast(({ text }) => text === "no-op");
+  // Only a wide board numbers its entries.
+  const wait = noOp && isWide && !isForChild ? `waits for #${noOp.index}` : "no-op first";
+  const status = isReady ? "can answer" : isLeader && !isNoted ? wait : "must wait";
   if (!isWide) {
     const progress = isLeader
       ? `Still leader?\n${backers.length} of ${ids.length} agree`
@@ -296,5 +313,22 @@ export function Checklist({
           </At>
         ))}
     </>
+  );
+}
+
+/** Draws how many servers store the read at the end of a leader's log, and whether that read has committed. */
+export function LoggedRead({ desk, desks }: { desk: Desk; desks: readonly Desk[] }) {
+  const read = desk.log.at(-1);
+  if (desk.role !== "leader" || read?.text !== "read") return null;
+  const copies = desks.filter(({ log }) =>
+    log.some(({ index, term }) => index === read.index && term === read.term),
+  );
+  const isCommitted = read.index <= desk.commitIndex;
+  return (
+    <Chip
+      text={`read is in\n${copies.length} of ${desks.length} logs:\n${isCommitted ? "can answer" : "must wait"}`}
+      hue={isCommitted ? "good" : "warning"}
+      size={15}
+    />
   );
 }

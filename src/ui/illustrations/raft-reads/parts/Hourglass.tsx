@@ -41,7 +41,7 @@ export function Hourglass({
       ? isLeader
         ? "no lease"
         : "can vote"
-      : `${isLeader ? "lease" : "won’t vote"}${isForChild ? "" : `\n${seconds} left`}`;
+      : `${isLeader ? (isForChild ? "lease" : "lease to answer") : "won’t vote"}${isForChild ? "" : `\n${seconds} left`}`;
   const clock =
     speed !== 100 && (isForChild && speed < 100 ? "(slow timer)" : `clock at ${speed}%`);
   const legend = isLeader ? LEASE : PROMISE;
