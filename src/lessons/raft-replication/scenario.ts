@@ -210,7 +210,7 @@ const own = lesson({
     index: "line",
     "Each train is one server’s log": "The team’s notebooks",
     "The leader and one follower, up close": "Two notebooks, up close",
-    "Later, a new leader repairs a follower’s log": "Later, a new captain fixes a notebook",
+    "Later, a leader steps back to where the logs match": "Later, a new captain fixes a notebook",
     entries: "lines",
     Partition: "Wall",
     term: "captain",

@@ -17,6 +17,7 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Key } from "./parts/Key.tsx";
 import { endOf } from "./parts/Row.tsx";
 import { Calendar, Car, Engine, Track, Wreck } from "./parts/Stock.tsx";
 
@@ -152,8 +153,18 @@ function Delivery({
           text={
             isForChild
               ? `after line ${after.index}`
-              : `prevLogIndex ${after.index}\nprevLogTerm ${after.term}`
+              : `only if you have\n#${after.index} from term ${after.term}`
           }
+        />
+      )}
+      {isChecking && !isForChild && left > 200 && (
+        <Text
+          x={left - 6}
+          y={32}
+          anchor="end"
+          text="(prevLogIndex, prevLogTerm)"
+          size={13}
+          weight={500}
         />
       )}
       {cargo.map((entry, i) => (
@@ -315,6 +326,11 @@ function Picture({ facts, width: fullWidth, height, messages }: PictureProps<Yar
         <>
           <Check {...pair} isRejected={isRejected} />
           {!isForChild && <Pointer {...pair} />}
+          {!isForChild && scale > 1 && (
+            <At x={-4} y={14} scale={1 / scale}>
+              <Key hasFaded={false} />
+            </At>
+          )}
         </>
       )}
       {leader.log.map(({ index }) => (

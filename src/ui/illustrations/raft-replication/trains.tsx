@@ -12,6 +12,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Key, KEY_WIDTH } from "./parts/Key.tsx";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { isNoise, isRepeat } from "./parts/noise.ts";
 import { Booking, Route } from "./parts/Routes.tsx";
@@ -155,6 +156,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           {Array.from({ length: Math.min(columns, longest) }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}
+          {isWide && !isForChild && !isLab && xOf(longest) + 20 < trunk - KEY_WIDTH && (
+            <At x={trunk - KEY_WIDTH}>
+              <Key hasFaded={you === null && longest > 2} />
+            </At>
+          )}
         </At>
       )}
       {isSplit && (
