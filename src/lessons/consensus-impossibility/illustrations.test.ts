@@ -14,7 +14,8 @@ test("the scheduler holds both of Alice’s votes", () => {
 
 test.each([
   ["quiet-mountain", "1-one-round", "First trip: can all three agree on one place?"],
-  ["quiet-mountain", "4-bob-decides-early", "Another trip: n2’s texts are slow"],
+  ["quiet-mountain", "4-bob-decides-early", "Another trip: each hiker trusts their own count"],
+  ["quiet-mountain", "4-you-propose-alone", "Another trip: n2’s texts are slow"],
   ["mountain", "2-crashed", "Another trip: n1’s phone is dead"],
   ["mountain", "3-first-round", "Another trip: the scheduler delays texts"],
   ["mountain", "7-patient", "Another trip: the hikers wait 200 ms"],

@@ -3,7 +3,6 @@ import {
   nodeGroup,
   circleLayout,
   lesson,
-  MILLISECOND,
   definePresets,
   DEFAULT_FAULTS,
   type Choices,
@@ -55,7 +54,7 @@ import {
 import { agreement, validity } from "../../protocols/consensus-impossibility/invariants.ts";
 import { peer, PEER } from "../../protocols/consensus-impossibility/machine.ts";
 import type { Group } from "../../protocols/consensus-impossibility/round.ts";
-import { scheduler } from "../../protocols/consensus-impossibility/scheduler.ts";
+import { LATENCY, scheduler } from "../../protocols/consensus-impossibility/scheduler.ts";
 import { legend, renderer } from "../../protocols/consensus-impossibility/view.ts";
 import { lab } from "./lab.ts";
 
@@ -86,8 +85,7 @@ export const scenario = lesson({
   id: "consensus-impossibility",
   ...variant({ nodes: "3-1" }),
   variant,
-  // Every link has the same latency, so only the scheduler makes delays differ.
-  links: () => ({ latency: { type: "fixed", value: 100 * MILLISECOND } }),
+  links: () => ({ latency: { type: "fixed", value: LATENCY } }),
   scheduler,
   parameters,
   rules,

@@ -43,6 +43,7 @@ export const childNames = {
   "Another trip": "Another day",
   "these two trips": "these two days",
   "n1’s phone is dead": "Mia is asleep",
+  "each hiker trusts their own count": "no one double-checks",
   "texts are slow": "letters are slow",
   "the scheduler delays texts": "the mail carrier plays a trick",
   "unsure hikers flip a coin": "friends who aren’t sure flip a coin",

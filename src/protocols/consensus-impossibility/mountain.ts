@@ -2,6 +2,7 @@
 import {
   meanDelay,
   numberOf,
+  ruleOn,
   SECOND,
   type Illustration,
   type Micros,
@@ -11,8 +12,9 @@ import {
 import { delayedIn } from "./close-ups.ts";
 import { heard, inputOf, type Durable } from "./machine.ts";
 import { roundsFigure, type Round } from "./recent-rounds.ts";
-import type { Bit, Proposed } from "./round.ts";
-import { peers } from "./scheduler.ts";
+import { ENOUGH_PROPOSALS, type Bit, type Proposed } from "./round.ts";
+import { LATENCY, peers } from "./scheduler.ts";
+import { parameters } from "./text.ts";
 
 export interface Hiker extends Pick<Durable, "step" | "round" | "value" | "proposal"> {
   readonly id: NodeId;
@@ -56,10 +58,8 @@ export interface Inboxes {
 /** The picture has room for this many hikers. */
 const SHOWN = 3;
 const BLIZZARD = 2.5 * SECOND;
-/** A link that takes longer than this has been slowed down. */
-const SLOW = 0.15 * SECOND;
 /** How long the hikers wait for a straggler by default, in ms. */
-const USUAL_WAIT = 20;
+const USUAL_WAIT = numberOf(parameters.find(({ id }) => id === "wait")!.values[0]!.value);
 const QUESTION = "Can all three agree on the cabin or the bridge?";
 
 /** Returns the number of the latest instance of consensus, which is 1 before the first vote. */
@@ -143,7 +143,7 @@ function tripOf({ hikers, isHostile, fallback }: Mountain, world: World): string
 }
 
 const slowSenderOf = (hikers: readonly Hiker[], world: World): NodeId | undefined =>
-  linksOf(hikers, world).find(({ delay }) => delay > SLOW)?.from;
+  linksOf(hikers, world).find(({ delay }) => delay > LATENCY)?.from;
 
 export const mountain = roundsFigure("mountain", (rounds, world) => {
   const picture = mountainIn(rounds, world);
@@ -162,6 +162,8 @@ function quietMountainIn(rounds: readonly Round[], world: World): Illustration<M
 
 export const quietMountain = roundsFigure("quiet-mountain", (rounds, world) => {
   const picture = quietMountainIn(rounds, world);
+  if (!ruleOn(world.settings, ENOUGH_PROPOSALS))
+    return { ...picture, title: "Another trip: each hiker trusts their own count" };
   const slow = slowSenderOf(picture.facts.hikers, world);
   const title = slow ? `Another trip: ${slow}’s texts are slow` : tripOf(picture.facts, world);
   return { ...picture, title: title ?? "First trip: can all three agree on one place?" };

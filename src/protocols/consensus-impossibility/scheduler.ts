@@ -12,6 +12,9 @@ import {
 } from "#sdk";
 import { PEER, waitOf, type BenOrMessage, type Peer, type RoundMessage } from "./machine.ts";
 
+/** Every link has this latency, so only the scheduler makes delays differ. */
+export const LATENCY = 100 * MILLISECOND;
+
 export const peers = nodeSelectors<Peer>(PEER);
 
 /** How long a delayed message arrives after its receiver has moved on. */
