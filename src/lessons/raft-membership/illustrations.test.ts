@@ -107,3 +107,11 @@ test("a partition blocks a leader, but a slow link doesn’t", () => {
   expect(factsAt("2-one-at-a-time", 4.15).councils[0]!.isBlocked).toBe(true);
   expect(factsAt("5-both-majorities", 4.15).councils[0]!.isBlocked).toBe(false);
 });
+
+test.each([
+  ["1-two-at-once", 3.99, "Each server has a list of the voters"],
+  ["1-two-at-once", 5.19, "The lists of voters differ by 2 servers"],
+  ["2-one-at-a-time", 4.16, "The lists of voters differ by 1 server"],
+])("the title of %s at %d s compares the lists", (run, seconds, title) => {
+  expect(figureOf(play(scenario, `${run}.txt`, seconds), "lists")).toMatchObject({ title });
+});

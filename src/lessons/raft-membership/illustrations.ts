@@ -213,16 +213,28 @@ const DRAWINGS = {
   seesaw: { name: "raft-membership/seesaw", title: "It takes more than half" },
 } as const;
 
-const assemblyMetric = (id: string, drawing: keyof typeof DRAWINGS, focus: Focus = {}) =>
-  tourMetric(id, (world, tour): Illustration<Assembly> | null =>
-    serversOf(world).length > SERVERS
-      ? null
-      : {
-          type: "illustration",
-          ...DRAWINGS[drawing],
-          facts: assemblyOf(world, tour, focus),
-        },
+/** Returns a title that says how far apart the servers' lists are. */
+function differenceIn({ members }: Assembly): string {
+  const lists = members.flatMap((member) => member.lists);
+  const most = Math.max(
+    0,
+    ...lists.flatMap((a) => lists.map((b) => 2 * new Set([...a, ...b]).size - a.length - b.length)),
   );
+  if (most === 0) return "Each server has a list of the voters";
+  return `The lists of voters differ by ${most} ${most === 1 ? "server" : "servers"}`;
+}
+
+const assemblyMetric = (
+  id: string,
+  drawing: keyof typeof DRAWINGS,
+  focus: Focus = {},
+  titleOf: (facts: Assembly) => string = () => DRAWINGS[drawing].title,
+) =>
+  tourMetric(id, (world, tour): Illustration<Assembly> | null => {
+    if (serversOf(world).length > SERVERS) return null;
+    const facts = assemblyOf(world, tour, focus);
+    return { type: "illustration", name: DRAWINGS[drawing].name, title: titleOf(facts), facts };
+  });
 
 /**
  * Tries to pick disjoint majorities of the shortest and the longest list of voters in use. The first majority starts from
@@ -326,10 +338,16 @@ const WITHOUT_E = [0, 1, 2, 3];
 
 export const illustrations = [
   assemblyMetric("council", "council"),
-  assemblyMetric("uncounted", "council", { isCounted: false }),
+  assemblyMetric("lists", "council", {}, differenceIn),
+  assemblyMetric("uncounted", "council", { isCounted: false }, differenceIn),
   assemblyMetric("quartet", "council", { isCounted: false, order: WITHOUT_E }),
   assemblyMetric("marked", "council", { isCounted: false, marksBackers: true, order: WITHOUT_E }),
-  assemblyMetric("catching-up", "logs", { isCounted: false, order: WITHOUT_E }),
+  assemblyMetric(
+    "catching-up",
+    "logs",
+    { isCounted: false, order: WITHOUT_E },
+    () => "A new server copies the log before it votes",
+  ),
   assemblyMetric("caught-up", "logs", { order: WITHOUT_E }),
   assemblyMetric("foursome", "seesaw", { order: WITHOUT_E }),
   assemblyMetric("seesaw", "seesaw"),

@@ -58,7 +58,7 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
     <>
       {isJoining(member, facts) ? (
         <Chip
-          text={detail === "city" && !isLab ? "joining" : "learner"}
+          text={!isLab && (detail === "city" || isSeated) ? "joining" : "learner"}
           hue="ink"
           look="solid"
           size={size}
