@@ -144,6 +144,7 @@ export const scenario = lesson({
     follower: "builder",
     gap: "hole",
     "The box office, without Zab": "Three towers",
+    "The box office: an epoch is one leader’s turn": "Three towers",
     "The box office": "Three towers",
     erased: "knocked out",
     "sold twice": "two owners",

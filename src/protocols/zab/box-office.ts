@@ -205,7 +205,8 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
     },
   },
   read: () => [],
-  figure: (records, world) => boxOfficeOf(records, world, 1, "The box office"),
+  figure: (records, world) =>
+    boxOfficeOf(records, world, 1, "The box office: an epoch is one leader’s turn"),
 });
 
 /** Shows the box office before the lesson has introduced epochs and zxids. */

@@ -241,6 +241,20 @@ export function Booth(props: BoothProps) {
                 text={last > 0 ? `behind, at\nseat ${last}` : "nothing\nstored"}
               />
             )}
+            {showsSource &&
+              !isLab &&
+              !isPlanning &&
+              width > 150 &&
+              last === 0 &&
+              sales.length === 0 && (
+                <Text
+                  x={blockX}
+                  y={levelOf(first)}
+                  text={"no sales since\nits last sync"}
+                  size={13}
+                  weight={500}
+                />
+              )}
             {hasBin && (
               <At
                 x={

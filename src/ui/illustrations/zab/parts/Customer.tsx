@@ -1,6 +1,6 @@
 /** This file draws a customer beside the front row, with what they last asked or heard. */
 import type { Seat } from "../../../../protocols/zab/box-office.ts";
-import { Bubble, LabNode, Person, Speech, Text, useEnvironment } from "../../kit/index.ts";
+import { At, Bubble, LabNode, Person, Speech, Text, useEnvironment } from "../../kit/index.ts";
 
 interface CustomerProps {
   readonly id: string;
@@ -35,7 +35,14 @@ function useRemark({ id, seats, forgottenBy }: CustomerProps) {
 }
 
 export function Customer(props: CustomerProps) {
-  const { id, size, isSecret } = props;
+  const { id, size, seats, isSecret } = props;
+  const { isLab, nodeOf } = useEnvironment();
+  // A customer fades from the lobby while they're drawn in a seat, unless they're back for another ticket.
+  const isSeated =
+    !isLab &&
+    !isSecret &&
+    !nodeOf(id)?.waitingSince &&
+    seats.some(({ owners }) => owners.includes(id));
   const remark = useRemark(props);
   const isLarge = size > 60;
   // On a phone, a bubble leans away from the picture's edge.
@@ -44,7 +51,9 @@ export function Customer(props: CustomerProps) {
   return (
     <>
       <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>
-        <Person id={id} size={size} mood={isSecret ? "neutral" : remark?.mood} />
+        <At opacity={isSeated ? 0.25 : 1}>
+          <Person id={id} size={size} mood={isSecret ? "neutral" : remark?.mood} />
+        </At>
         <Text y={size / 2 + 8} text={id} size={13} />
       </LabNode>
       {remark ? (
