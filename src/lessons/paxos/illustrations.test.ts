@@ -116,3 +116,10 @@ test("the lab has no picture if a proposer or an acceptor would be missing", () 
   for (const script of ["set proposers 3", "set acceptors 7"])
     expect(figureOf(play(scenario, script, 0), "factory-lab")).toBeNull();
 });
+
+test.each([
+  ["5-no-adoption", "Bug: a proposer ignores the reported value"],
+  ["4-a-promise", "The jam factory"],
+])("the title of %s says whether proposers adopt a reported value", (run, title) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 2), "factory-version")).toMatchObject({ title });
+});

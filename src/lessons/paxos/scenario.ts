@@ -46,6 +46,7 @@ export const scenario = lesson({
     "cut links": "cut paths",
     "Tonight’s 10,000 jars": "The jam",
     "The jam factory": "One pot of jam",
+    "Bug: a proposer ignores the reported value": "A cook who doesn’t listen",
     promised: "at least",
     chosen: "the winner",
     Chosen: "The winner",

@@ -2,6 +2,7 @@
 import {
   defineChecks,
   majority,
+  ruleOn,
   type Illustration,
   type NodeId,
   type NodeState,
@@ -210,8 +211,14 @@ const picture = (
     figure,
   });
 
+const TITLE = "The jam factory";
+
 /** Defines a view of the factory, which `change` adapts to a scene's cast. It returns null if they don't fit. */
-const factory = (id: string, change: (facts: Factory, world: World) => Partial<Factory> | null) =>
+const factory = (
+  id: string,
+  change: (facts: Factory, world: World) => Partial<Factory> | null,
+  titleOf: (world: World) => string = () => TITLE,
+) =>
   picture(id, (records, world) => {
     const facts = factoryIn(records, world);
     const changes = change(facts, world);
@@ -219,7 +226,7 @@ const factory = (id: string, change: (facts: Factory, world: World) => Partial<F
       changes && {
         type: "illustration",
         name: "paxos/factory",
-        title: "The jam factory",
+        title: titleOf(world),
         facts: { ...facts, ...changes },
       }
     );
@@ -233,6 +240,15 @@ const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
 
 export const pictures = [
   factory("factory", () => ({})),
+  // This title would give away the final challenge, so it has its own view.
+  factory(
+    "factory-version",
+    () => ({}),
+    ({ settings }) =>
+      ruleOn(settings, "adopt-highest-accepted")
+        ? TITLE
+        : "Bug: a proposer ignores the reported value",
+  ),
   // The batch is about each proposer's first round, so it would go stale in the lab.
   factory("factory-lab", (_, world) =>
     acceptors.all(world).length > ACCEPTORS || proposers.all(world).length > PROPOSERS

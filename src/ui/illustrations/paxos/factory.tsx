@@ -258,6 +258,19 @@ function Picture(props: PictureProps<Factory>) {
             isDismayed={isDismayed}
             isTied={isTied}
           />
+          {i === 0 &&
+            isWide &&
+            !isForChild &&
+            deciding === null &&
+            isDown(proposer.id) &&
+            batch?.label && (
+              <Chip
+                y={person / 2 + 34}
+                text={`printed ${batch.label}\nlabels, and\nthen crashed`}
+                hue={hueOf(batch.label)}
+                size={14}
+              />
+            )}
           {isWide &&
             hasBallots &&
             !isLab &&
