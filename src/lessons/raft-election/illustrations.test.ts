@@ -46,3 +46,8 @@ test("replies count as acknowledgments only while they bring news of a booking",
   expect(hall("tour", "6-a-vote-is-forgotten", 5.36).acknowledgments).toHaveLength(3);
   expect(hall("tour", "1-heartbeats", 3.95).acknowledgments).toEqual([]);
 });
+
+test("the old leader’s side erases its unconfirmed booking after the partition heals", () => {
+  const picture = figureOf(play(scenario, "5-two-leaders.txt", 5.9), "split-tour");
+  expect(picture).toMatchObject({ facts: { booked: "Rome", erased: { n3: "Lima", n4: "Lima" } } });
+});

@@ -14,6 +14,7 @@ import {
 import type { RaftMessage } from "../../protocols/raft/messages.ts";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
 import type { RaftDisk } from "../../protocols/raft/state.ts";
+import { tourMetric, type Erased } from "../../protocols/raft/tour.ts";
 
 /** How many of a log's last entries a picture gets. */
 const MAX_ENTRIES = 4;
@@ -65,6 +66,8 @@ export interface Hall extends Cluster {
   readonly acknowledgments: readonly number[];
   /** The last city that was confirmed to Alice. Only the tour has it. */
   readonly booked: string | null;
+  /** The last city that was overwritten in each server's log, if the scene points that out. */
+  readonly erased?: Erased;
 }
 
 function serverIn(node: NodeState): Server {
@@ -122,7 +125,7 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  focus: Pick<Hall, "rivals" | "first"> = {},
+  focus: Pick<Hall, "rivals" | "first" | "erased"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
@@ -163,7 +166,7 @@ const raceToScale: VisualMetric<NonNullable<Race["wait"]>> = {
 /** Scene 5 seats C and D on Alice's side of the wall, and they stay there after it's gone. */
 const SPLIT = { first: ["n3", "n4"] };
 
-const tourOf = (id: string, focus: Pick<Hall, "first"> = {}) =>
+const tourOf = (id: string) =>
   defineChecks().defineMetric<string | null>({
     id,
     start: () => null,
@@ -172,7 +175,7 @@ const tourOf = (id: string, focus: Pick<Hall, "first"> = {}) =>
         outcome === "ok" && operation.f === "write" ? formatValue(operation.value) : booked,
     },
     read: () => [],
-    figure: (booked, world) => hallOf(world, "tour", booked, focus),
+    figure: (booked, world) => hallOf(world, "tour", booked),
   });
 
 const clusterMetric = (id: string, name: Illustration<Cluster>["name"], title: string) =>
@@ -194,7 +197,9 @@ export const pictures = [
   figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
   figureMetric("split-hall", (world) => hallOf(world, "ballots", null, SPLIT)),
   tourOf("tour"),
-  tourOf("split-tour", SPLIT),
+  tourMetric("split-tour", (world, { show }, erased) =>
+    hallOf(world, "tour", show, { ...SPLIT, erased }),
+  ),
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,
   clusterMetric("states", "raft-election/states", "Raft’s three states"),

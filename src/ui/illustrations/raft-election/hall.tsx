@@ -53,6 +53,8 @@ interface SeatProps {
   readonly hasCity: boolean;
   /** Whether the server's role is written below it. */
   readonly hasRole: boolean;
+  /** The last city that was overwritten in its log. */
+  readonly erased: string | undefined;
 }
 
 /** Draws an election timer as a stopwatch with a bar that drains. */
@@ -70,7 +72,7 @@ function Countdown({ left, width, isWide }: { left: number; width: number; isWid
   );
 }
 
-function Seat({ server, layout, sight, left, isBehind, hasCity, hasRole }: SeatProps) {
+function Seat({ server, layout, sight, left, isBehind, hasCity, hasRole, erased }: SeatProps) {
   const { isForChild, isLab, you, isCut, nodeOf, dialFor } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
@@ -97,6 +99,9 @@ function Seat({ server, layout, sight, left, isBehind, hasCity, hasRole }: SeatP
     : nodeOf(id)?.status === "paused"
       ? "frozen"
       : roleOf(server);
+  // The mark replaces the server's role until the booking is back in its log.
+  const isErased =
+    erased !== undefined && role === "follower" && server.log.every((one) => one.city !== erased);
   return (
     <At x={xOf(id)} y={top + tall / 2}>
       <Machine
@@ -169,7 +174,16 @@ function Seat({ server, layout, sight, left, isBehind, hasCity, hasRole }: SeatP
           </>
         )}
       </Machine>
-      {sight !== "none" && hasRole && you !== id && (
+      {sight === "all" && isErased && (
+        <Chip
+          y={tall / 2 + (isWide ? 16 : 13)}
+          text={isWide ? `${erased} erased` : erased}
+          hue={isWide ? "ink" : "gray"}
+          look={isWide ? "solid" : "gone"}
+          size={isWide ? 15 : 13}
+        />
+      )}
+      {sight !== "none" && hasRole && you !== id && !isErased && (
         <Text
           y={tall / 2 + (isWide ? 15 : 13)}
           text={dial ? (isWide ? "waits " : "") + dial.format(dial.value) : status}
@@ -281,6 +295,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           sight={sightOf(server.id)}
           hasCity={hasCity}
           hasRole={hasMail}
+          erased={facts.erased?.[server.id]}
           isBehind={deciding === null && seated.some(({ term }) => term > server.term)}
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={
