@@ -4,7 +4,7 @@ import { fixedPicture } from "#sdk";
 export const examples = [
   fixedPicture("rulebook", {
     name: "two-generals/rulebook",
-    title: "Swords attack, and tents stay in camp",
+    title: "Your own rules: swords attack, and tents stay",
   }),
   fixedPicture("model", { name: "two-generals/model", title: "What the generals assume" }),
   fixedPicture("tcp", { name: "two-generals/tcp", title: "TCP’s three-way handshake" }),

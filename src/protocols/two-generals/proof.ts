@@ -62,7 +62,10 @@ export const proofSteps = Object.entries({
   lastNights(id, NIGHTS, (nights, { nodes, packets }): Illustration<Proof> => ({
     type: "illustration",
     name: "two-generals/nights",
-    title: proven > 0 ? "What a perfect protocol must do" : "Each night loses one more message",
+    title:
+      proven > 0
+        ? "Suppose that a protocol never leaves anyone alone"
+        : "Each night loses one more message",
     facts: {
       generals: nodes.map(({ spec }) => spec.id),
       nights: prove(nights, packets.size > 0, proven),

@@ -87,6 +87,8 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
   const isRoomy = !isNarrow && isCompared;
   // A phone has room to label only the two nights that are being compared.
   const hasLabels = !isNarrow || isCompared;
+  // The general who has to join on this night never heard of the attack.
+  const isBlind = (side: number) => side === 1 && received < 0;
   const title = night.night === null ? "No plan" : `Night ${night.night}`;
   return (
     <>
@@ -200,11 +202,13 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
                   ? "in camp"
                   : attacks[0]
                     ? night.sameFor === 1 - side
-                      ? "must join"
+                      ? isBlind(side) && isRoomy
+                        ? "joins without the plan!"
+                        : "must join"
                       : "attacks"
                     : "alone!"
               }
-              hue={isAttacking && !attacks[0] ? "bad" : undefined}
+              hue={isAttacking && (!attacks[0] || isBlind(side)) ? "bad" : undefined}
               size={isNarrow ? 13 : 15}
             />
           )}
