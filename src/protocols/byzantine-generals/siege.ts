@@ -253,7 +253,7 @@ export const reportTree = figureMetric("tree", (world): Illustration<Reports> | 
   return {
     type: "illustration",
     name: "byzantine-generals/tree",
-    title: `${id}’s notes: who said what?`,
+    title: `${id} cross-checks what each lieutenant said`,
     facts: {
       id,
       order: { from: commander, plan: tree.heard },

@@ -100,7 +100,13 @@ function Picture({
         const half = 0.7 * step;
         return (
           <g key={about}>
-            <Text x={x} y={top / 2} text={i === 0 ? "The\norder" : `${about}\nsaid…`} size={size} />
+            <Text
+              x={x}
+              y={top / 2}
+              text={i === 0 ? "The\norder" : `${about}\nsaid…`}
+              hue={i > 0 && exposed.includes(about) ? "bad" : undefined}
+              size={size}
+            />
             <rect
               x={x - half}
               y={top - 3}
@@ -129,6 +135,9 @@ function Picture({
                     </Explained>
                   )}
                   <Token plan={plan} size={0.84 * step} />
+                  {isMisquote && width > 500 && (
+                    <Text x={0.9 * step + 4} anchor="start" text="lie" hue="bad" size={size} />
+                  )}
                 </At>
               );
             })}
@@ -156,9 +165,18 @@ function Picture({
         x={9}
         y={votes}
         anchor="start"
-        text={width > 500 ? "Each column’s\nmajority" : "Majority"}
+        text={width > 500 ? "1. Majority of\neach column" : "Majority"}
         size={size}
       />
+      {width > 500 && (
+        <Text
+          x={width / 2 - 14}
+          y={votes + 0.75 * step + 18}
+          anchor="end"
+          text="2. Majority of that row"
+          size={size}
+        />
+      )}
       <Officer
         id={id}
         x={width / 2}
