@@ -141,6 +141,7 @@ export const scenario = lesson({
     "pre-prepare": "the wish",
     "Where does the gold go?": "Do the lists match?",
     "What can the new primary propose as #1?": "Who has a ticket?",
+    "What if the primary goes silent?": "What if the caller goes quiet?",
     "Will the backups wait?": "Will the others wait?",
     "view-change": "new caller",
     prepare: "heard",

@@ -208,6 +208,10 @@ export const towns = [
     }),
   ),
   honestBanks("proposals", { detail: "views", phase: "pre-prepare" }),
+  figureMetric("silence", (world) => ({
+    ...banksIn(world, false, { detail: "views", phase: "pre-prepare", hidesLiars: true }),
+    title: "What if the primary goes silent?",
+  })),
   honestBanks("complaints", { detail: "views", phase: "view-change" }),
   figureMetric("attack", attackIn),
   figureMetric("teller", (world) => ({

@@ -214,6 +214,12 @@ function Picture(picture: PictureProps<Banks>) {
   const isPickingBanks = !isChallenge && banks.some(({ id }) => actionOn({ type: "node", id }));
   const stall = isPlanning ? dialFor("set stall") : null;
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
+  const honest = banks.filter(({ isLiar }) => !isLiar);
+  // While the picture features the proposals, it says what the banks with a certificate are waiting for.
+  const waiting =
+    facts.phase === "pre-prepare" && detail === "views" && honest.every(({ gold }) => gold === null)
+      ? honest.find(({ hasCertificate, commits }) => hasCertificate && commits.needs > 0)?.commits
+      : undefined;
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
@@ -235,6 +241,16 @@ function Picture(picture: PictureProps<Banks>) {
           <Crown y={-42} size={60} />
           <Text text={`Long live ${heir.id}!`} size={24} />
         </At>
+      )}
+      {waiting && isWide && !isForChild && clients.length < 2 && (
+        <Chip
+          x={width / 2}
+          y={height - 60}
+          text={`Only ${waiting.voters.length} of ${waiting.needs} commits,\nso no gold can ship`}
+          hue="warning"
+          look="solid"
+          size={18}
+        />
       )}
       {wait && !stall && (
         <At x={width / 2} y={height - (isWide ? 58 : 20)}>

@@ -85,7 +85,15 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
         const letter = letters.findLast(({ from }) => from === id);
         const from: Point = [width * (0.17 + 0.33 * i), 0.2 * height];
         const to: Point = [width / 2 + 104 * scale * (i - 1), (i === 1 ? 0.48 : 0.57) * height];
-        const [x, y] = along(from, to, 0.27 + 0.3 * (letter?.progress ?? 0));
+        const [x, y] = along(from, to, 0.27 + 0.3 * (letter?.progress ?? 1));
+        const { voters, needs } =
+          letter && kindOf(letter) === "commit" ? bank.commits : bank.prepares;
+        // A vote that arrives after the row is full gets no seal.
+        const isExtra =
+          letter?.fate === "arrived" &&
+          kindOf(letter) !== "pre-prepare" &&
+          voters.length >= needs &&
+          !voters.includes(id);
         return (
           <g key={id}>
             <At x={from[0]} y={0.1 * height} scale={scale}>
@@ -93,21 +101,34 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
               {isForChild ? <Head id={id} y={13} size={24} /> : <Text y={13} text={id} size={16} />}
               {isPrimary && <Crown y={-22} size={22} />}
             </At>
+            {!letter && !hasCommits && bank.proposal?.by === id && (
+              <>
+                <Arrow from={from} to={to} hue={hue} />
+                <Chip
+                  x={x}
+                  y={y}
+                  text={`pre-prepare\n#1 ${bank.request}`}
+                  hue={hue}
+                  size={13 * scale}
+                  look="solid"
+                />
+              </>
+            )}
             {letter && (
               <>
                 <Arrow
                   from={from}
                   to={to}
-                  hue={hueOfLetter(letter)}
+                  hue={isExtra ? "gray" : hueOfLetter(letter)}
                   isDashed={letter.fate === "flying"}
                 />
                 <Chip
                   x={x}
                   y={y}
-                  text={letter.label.replace(" ", "\n")}
-                  hue={hueOfLetter(letter)}
+                  text={letter.label.replace(" ", "\n") + (isExtra ? "\n(extra)" : "")}
+                  hue={isExtra ? "gray" : hueOfLetter(letter)}
                   size={13 * scale}
-                  look="solid"
+                  look={isExtra ? "soft" : "solid"}
                 />
               </>
             )}
@@ -133,6 +154,9 @@ function Picture({ facts: { banks }, width, height, messages }: PictureProps<Ban
             hue={hue}
           />
         </At>
+        {!hasCommits && !isForChild && bank.prepares.voters.includes(bank.id) && (
+          <Text y={96} text={`${bank.id}’s own vote counts, too`} size={13} weight={500} />
+        )}
         {bank.hasCertificate && hasCommits && (
           <At y={98}>
             <Seals label="commit" voters={bank.commits.voters} hue={hue} />
