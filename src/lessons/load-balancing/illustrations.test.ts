@@ -1,5 +1,7 @@
 /** Tests the facts behind the pictures at the lesson's decisive moments. */
 import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import type { Store } from "../../protocols/load-balancing/pictures.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -15,6 +17,15 @@ test.each([
   ["7-only-paused", 4.1, "bill", "charges", ["s2", "s1"]],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
+});
+
+test("the chart follows the slow server’s line from the switch to the present", () => {
+  const figure = figureOf(play(scenario, "3-a-slow-server.txt", 10.3), "backlog");
+  const { backlog = [], counters } = (figure as Illustration<Store>).facts;
+  const since = backlog.filter(({ algorithm }) => algorithm === "least-connections");
+  expect(backlog[0]!.algorithm).toBe("round-robin");
+  expect(since.map(({ length }) => length)).toEqual([8, 7, 6, 5]);
+  expect(counters[0]!.length).toBe(5);
 });
 
 test("there is no picture if it would leave out servers", () => {

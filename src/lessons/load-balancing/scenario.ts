@@ -15,6 +15,7 @@ import {
   type Position,
 } from "#sdk";
 import {
+  backlog,
   bill,
   examples,
   slow,
@@ -130,6 +131,7 @@ export const scenario = lesson({
     queueHistory,
     sentToFirst,
     store,
+    backlog,
     bill,
     timeAtServer,
     slow,

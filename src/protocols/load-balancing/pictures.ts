@@ -6,6 +6,7 @@ import {
   fixedPicture,
   SECOND,
   type Illustration,
+  type Micros,
   type NodeId,
   type QueueConfig,
   type World,
@@ -49,10 +50,23 @@ export interface Store {
   readonly compared: readonly number[];
   /** The servers that finished the latest request, if the picture treats it as a payment. */
   readonly charges?: readonly NodeId[];
+  /** Each change in the first server's line, if the picture charts it. */
+  readonly backlog?: readonly Sample[];
+}
+
+export interface Sample {
+  readonly time: Micros;
+  readonly length: number;
+  readonly algorithm: string;
 }
 
 const namesOf = (jobs: readonly { readonly id: string }[]): string[] =>
   jobs.slice(0, MAX_LINE).map(({ id }) => customerOf(id));
+
+function jobsAt(node: World["nodes"][number]) {
+  const server = queueOf(node);
+  return server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
+}
 
 function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | null {
   if (serversIn(world).length > MAX_SERVERS) return null;
@@ -60,7 +74,7 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
   const counters = serversIn(world).map((node, i): Counter => {
     const { id } = node.spec;
     const server = queueOf(node);
-    const jobs = server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
+    const jobs = jobsAt(node);
     const health = balancer?.servers[i];
     return {
       id,
@@ -101,6 +115,27 @@ export const slow = figureMetric("slow", (world): Illustration<Store> | null => 
   return picture && { ...picture, name: "load-balancing/slow" };
 });
 
+const { defineMetric } = defineChecks<typeof logEvents, BalancerMessage>();
+
+const MAX_SAMPLES = 100;
+
+/** Shows the store with a chart of the first server's line, before and after a change of algorithm. */
+export const backlog = defineMetric<readonly Sample[]>({
+  id: "backlog",
+  current: true,
+  start: () => [],
+  step(samples, _, world) {
+    const length = jobsAt(serversIn(world)[0]!).length;
+    const algorithm = world.settings.parameters["algorithm"]!;
+    const last = samples.at(-1);
+    return last?.length === length && last.algorithm === algorithm
+      ? samples
+      : [...samples.slice(1 - MAX_SAMPLES), { time: world.time, length, algorithm }];
+  },
+  read: () => [],
+  figure: (samples, world) => drawStore(world, { backlog: samples }),
+});
+
 /** The request on the bill, and the most recent responses that servers sent. */
 interface Payment {
   readonly id: string;
@@ -113,7 +148,7 @@ const chargesOf = ({ id, done }: Payment) => done.flatMap(([one, by]) => (one ==
  * Shows the store with a bill, which has a charge for each server that finishes the latest request.
  * A request that is charged twice stays on the bill. In steady traffic, no other request gets one.
  */
-export const bill = defineChecks<typeof logEvents, BalancerMessage>().defineMetric<Payment>({
+export const bill = defineMetric<Payment>({
   id: "bill",
   current: true,
   start: () => ({ id: "", done: [] }),
@@ -162,7 +197,10 @@ export const examples = [
   }),
   fixedPicture("layers", { name: "load-balancing/layers", title: "What can a balancer see?" }),
   fixedPicture("picks", { name: "load-balancing/picks", title: "25 more customers" }),
-  fixedPicture("checks", { name: "load-balancing/checks", title: "Health checks" }),
+  fixedPicture("checks", {
+    name: "load-balancing/checks",
+    title: "Health checks: two misses take a server out",
+  }),
   fixedPicture("sticky", { name: "load-balancing/visit", title: "Hana’s cart" }),
   fixedPicture("standby", { name: "load-balancing/standby", title: "A spare balancer" }),
 ];

@@ -28,6 +28,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
+import { Backlog } from "./parts/Backlog.tsx";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Walker } from "./parts/Customer.tsx";
 import { Awning, Rope } from "./parts/Shopfront.tsx";
@@ -219,6 +220,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
+  const chart = isWide ? { width: 172, height: 90 } : { width: 82, height: 42 };
   const rope = (front - 24) / 4;
   const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.55 * usher, 0.56 * height];
@@ -462,7 +464,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={15}
         />
       )}
-      {isTall && load > 0 && !isLab && !isForChild && !lever && !charges && (
+      {isTall && facts.backlog && (
+        <At x={6} y={height - chart.height - 5}>
+          <Backlog
+            samples={facts.backlog}
+            former={ALGORITHMS[facts.backlog[0]?.algorithm ?? algorithm] ?? algorithm}
+            time={time}
+            {...chart}
+          />
+        </At>
+      )}
+      {isTall && load > 0 && !isLab && !isForChild && !lever && !charges && !facts.backlog && (
         <At x={isWide ? 12 : 4} y={height - 22}>
           <Explained as="Load: the traffic, compared with the store’s full capacity">
             <Text
