@@ -295,7 +295,7 @@ export const withSpares = [
 export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });
 
 export const closeUps = [
-  kitchenOf("one-server", "Who has which recipe?", { focus: "s3" }),
+  kitchenOf("one-server", "Who owns s3’s many little arcs?", { focus: "s3" }),
   kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
   fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),
   fixedPicture("seating", {

@@ -142,10 +142,14 @@ function Numbered({ facts, width, height, messages }: Props) {
 
 /** The ring: the round table, the shelves, and everything that travels between them. */
 function Round({ facts, width, messages, deciding }: Props) {
-  const { center, radius, seats, shelves, shelvesEnd, cook, cooks, hats } =
-    width > 500 ? WIDE : NARROW;
+  const layout = width > 500 ? WIDE : NARROW;
+  const { radius, seats, shelves, shelvesEnd, cook, cooks, hats } = layout;
   const { actionOn, dialFor, isChallenge, isForChild } = useEnvironment();
   const { servers } = facts;
+  // Chefs with many seats stand beside their shelves, so the table moves over to keep its hats clear of them.
+  const isAside =
+    width > 500 && !dialFor(VIRTUAL) && servers.every((one) => one.seats.length !== 1);
+  const center: Point = [layout.center[0] - (isAside ? 20 : 0), layout.center[1]];
   // A retired server keeps its empty shelf only if it's the only one off the ring.
   const hasOneAway = servers.filter(({ isMember }) => !isMember).length === 1;
   const stocked = servers.filter(

@@ -11,13 +11,13 @@ import {
   hueOf,
   Mark,
   SCENERY,
-  spread,
   Text,
   tint,
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
 import { Chef, Hat, hueIn, isOverloaded, Moved, Plate } from "./Props.tsx";
+import { spreadAround } from "./spacing.ts";
 
 /** Returns the point at a position from 0 to 1, clockwise from the top. */
 export const polar = (at: number, radius: number): Point => [
@@ -130,7 +130,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             style={{
               fill: tint(
                 open ? "gray" : hueIn(facts, node),
-                !spotlight ? 0.24 : isLit(at) ? 0.5 : 0,
+                !spotlight ? 0.24 : isLit(at) ? 0.55 : 0.1,
               ),
             }}
           />
@@ -148,22 +148,23 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
         </>
       )}
       {points.length <= MAX_HATS &&
+        !spotlight &&
         servers.every(({ seats: own }) => own.length === 0) &&
         points
-          .filter(({ at }) => occupied.includes(at) && isLit(at))
+          .filter(({ at }) => occupied.includes(at))
           .map(({ at, arc: { node } }) => (
             <At key={at} {...placeAt(at, radius + 0.25 * rim)} rotate={360 * at}>
-              <VirtualNode hue={hueIn(facts, node)} size={(spotlight ? 1.5 : 1.1) * rim} isSolid />
+              <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} isSolid />
             </At>
           ))}
       {points.map(({ at, arc: { node, open } }, i) => (
         <path
           key={at}
           d={arc(points.at(i - 1)!.at, at, radius)}
-          strokeWidth={rim}
+          strokeWidth={!spotlight ? rim : isLit(at) ? 1.3 * rim : 0.5 * rim}
           strokeLinecap="butt"
           strokeDasharray={open ? "6 5" : undefined}
-          opacity={isLit(at) ? 1 : 0.22}
+          opacity={isLit(at) ? 1 : 0.75}
           style={{ fill: "none", stroke: color(hueIn(facts, node)) }}
         />
       ))}
@@ -197,7 +198,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             <path
               key={dish.id}
               d={spoke(dish.at, depthOf(track), radius)}
-              opacity={isLit(dish.at) ? 1 : 0.3}
+              opacity={isLit(dish.at) ? 1 : 0.65}
               strokeWidth={2.5}
               style={{ stroke: color(hueIn(facts, dish.node)) }}
             />
@@ -207,7 +208,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
         <At
           key={dish.id}
           {...placeAt(dish.at, dish.emblem ? depthOf(track) : outer - (i % 4) * (plate / 4))}
-          opacity={isLit(dish.at) ? 1 : 0.3}
+          opacity={isLit(dish.at) ? 1 : 0.65}
         >
           {dish.emblem ? (
             <Plate
@@ -309,25 +310,33 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   );
 }
 
-/** Draws a lettered hat for each of a few virtual nodes. Hats that would overlap step aside, and a line marks each position. */
+/**
+ * Draws a lettered hat for each of a few virtual nodes, or for those in the spotlight.
+ * Hats that would overlap step aside, and a line marks each position.
+ */
 function SavedSeats({
   facts,
   radius,
   isWide,
 }: Pick<TableProps, "facts" | "radius"> & { readonly isWide: boolean }) {
   const { isForChild, isPlanning } = useEnvironment();
-  const [size, orbit] = isWide ? [32, radius + 34] : [25, radius + 22];
-  const all = facts.servers
+  const { spotlight, points, occupied, servers } = facts;
+  const size = (isWide ? 32 : 25) * (spotlight ? 0.88 : 1);
+  const orbit = radius + (isWide ? 34 : 22);
+  const lit = points
+    .filter(({ at }) => spotlight?.includes(at) && occupied.includes(at))
+    .flatMap(({ at, arc: { node } }) =>
+      servers.filter(({ id }) => id === node).map((server) => ({ at, server })),
+    );
+  const few = servers
     .filter(
       ({ seats, isMember, hasLeft }) => seats.length > 1 && (isMember || (isPlanning && !hasLeft)),
     )
-    .flatMap((server) => server.seats.map((at) => ({ at, server })))
-    .toSorted((a, b) => a.at - b.at);
-  const places = spread(
+    .flatMap((server) => server.seats.map((at) => ({ at, server })));
+  const all = (spotlight ? lit : few).toSorted((a, b) => a.at - b.at);
+  const places = spreadAround(
     all.map(({ at }) => at),
     (1.1 * size) / (2 * Math.PI * orbit),
-    -1,
-    2,
   );
   return all.map(({ at, server: { id, epoch, isMember } }, i) => (
     <g key={at} opacity={isMember ? 1 : 0.55}>
