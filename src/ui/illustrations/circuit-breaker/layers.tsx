@@ -10,6 +10,7 @@ import {
   Emblem,
   Envelope,
   ExampleTag,
+  Mark,
   Panel,
   Person,
   SCENERY,
@@ -65,16 +66,16 @@ function Picture({ width, height }: PictureProps<null>) {
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <Scenery y={street} width={width} height={height - street} rx={12} fill={SCENERY.sand} />
       {goals.map(([text, isMet], i) => (
-        <Chip
-          key={text}
-          x={10}
-          y={size * (1.3 + 2 * i)}
-          anchor="start"
-          text={`${isMet ? "✓" : "Goal:"} ${text}`}
-          hue={isMet ? "good" : "gray"}
-          look={isMet ? "solid" : "soft"}
-          size={size}
-        />
+        <At key={text} x={8 + 0.7 * size} y={size * (1.3 + 2 * i)}>
+          <Mark kind={isMet ? "check" : "cross"} size={1.3 * size} />
+          <Chip
+            x={size}
+            anchor="start"
+            text={`Goal ${i + 1}: ${text}`}
+            hue={isMet ? "good" : "bad"}
+            size={size}
+          />
+        </At>
       ))}
       {arrivals.map((count, i) => (
         <At key={i} x={column * (i + 0.5)}>

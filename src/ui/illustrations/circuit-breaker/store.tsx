@@ -174,6 +174,9 @@ function Picture(props: PictureProps<Store>) {
           (isLab || time - last.at < REJECTION_SHOWN);
         const start = wire + (breaker ? box.lever + 20 : 2);
         const state = breaker ? STATES[breaker as keyof typeof STATES] : null;
+        // An open breaker helps only if the server is behind. The role-play leaves that for the learner to work out.
+        const isHelping =
+          breaker === "open" && facts.queued > config.workers && budget === null && !isBreaker;
         const isQuiet = !isBusy || breaker === "halfOpen";
         // In a sale, late responses would look like requests that slipped past an open breaker.
         const sent = isBusy && breaker === "open" ? moving.filter(({ to }) => to !== id) : moving;
@@ -255,6 +258,25 @@ function Picture(props: PictureProps<Store>) {
                 hue={state.hue}
                 size={13}
               />
+            )}
+            {isHelping && isCloseUp && hasDesk && !isForChild && (
+              <At x={(wire + dock) / 2} y={62}>
+                <Chip
+                  text={box === WIDE ? `✓ ${id} adds no new load` : "✓ No new\nload"}
+                  hue="good"
+                  look="solid"
+                  size={box === WIDE ? 15 : 13}
+                />
+                {last?.isRejected && box === WIDE && (
+                  <Chip
+                    y={32}
+                    text={`✓ Fails fast: no ${config.timeout / SECOND} s wait`}
+                    hue="good"
+                    look="solid"
+                    size={15}
+                  />
+                )}
+              </At>
             )}
             {budget !== null && (!breaker || isCloseUp) && (
               <At x={wire + 4 + box.coin / 2} y={breaker ? 40 + box.coin / 2 : -25}>

@@ -104,7 +104,7 @@ export function Warehouse({
   const heading = width > 200 && height > 200 ? 22 : 0;
   const bench = Math.min(0.22 * width, (height - 34) / workers.length);
   const benchX = width / 2 - bench / 2 - 4;
-  const [across, tall] = [width - bench - 14, height - 58];
+  const [across, tall] = [width - bench - 14, height - (isBusy ? 65 : 58)];
   const gap = isBusy && !isForChild ? GAP : 0;
   const columns = Math.round(
     across / Math.sqrt((across * (tall - gap)) / (isBusy ? ROOM.busy : ROOM.quiet)),
