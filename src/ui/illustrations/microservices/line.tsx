@@ -144,7 +144,7 @@ function Results({
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Line>) {
   const { length, newestFirst, lately, total } = facts;
-  const { actionOn, you } = useEnvironment();
+  const { actionOn, you, isForChild } = useEnvironment();
   const isPicking = Boolean(actionOn({ type: "choice", label: "The newest" }));
   const isHidden = deciding !== null;
   // The limit is the answer to the first decision, so it shows only once the line has reached it.
@@ -191,6 +191,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   // Two runs play too fast for anyone to follow one order.
   const numbers = isTall ? facts.numbers : null;
   const size = isWide ? 17 : 13;
+  const isPartialFix =
+    newestFirst && facts.limit === null && gone > 0 && lately.served > lately.lost && you === null;
   return (
     <>
       <Floor width={width} height={height} />
@@ -285,6 +287,25 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
             </At>
           ))}
       </At>
+      {isPartialFix && isTall && !isForChild && (
+        <At x={12} y={height - 20}>
+          <Chip
+            anchor="start"
+            text={isWide ? "Fixed: most get served in time" : "✓ Most served"}
+            hue="good"
+            look="solid"
+            size={isWide ? 16 : 13}
+          />
+          <Chip
+            x={area.width}
+            anchor="end"
+            text={isWide ? "Not fixed: ghosts pile up" : "Ghosts pile up"}
+            hue="bad"
+            look="solid"
+            size={isWide ? 16 : 13}
+          />
+        </At>
+      )}
       {hasRates && (
         <At x={12} y={0.65 * height}>
           <Rates rates={facts.rates} width={area.width} height={0.32 * height} />
