@@ -264,13 +264,13 @@ export const pictures = [
   panel("parallel", (ops): Illustration<Calls> => ({
     type: "illustration",
     name: "observability/parallel",
-    title: "What if the calls ran in parallel?",
+    title: "What if this order’s calls ran in parallel?",
     facts: callsOf(ops),
   })),
   figureMetric("targets", (): Illustration<null> => ({
     type: "illustration",
     name: "observability/targets",
-    title: "Good orders over 30 days",
+    title: "Worth waking up? Set a target for good orders",
     facts: null,
   })),
   figureMetric("labels", (): Illustration<null> => ({
@@ -282,7 +282,7 @@ export const pictures = [
   figureMetric("pager", (): Illustration<null> => ({
     type: "illustration",
     name: "observability/pager",
-    title: "One month’s six bugs, by burn rate",
+    title: "Worth waking up? A month’s bugs, by burn rate",
     facts: null,
   })),
   figureMetric("free-play", (world): Illustration<Shop> => ({
@@ -294,8 +294,8 @@ export const pictures = [
   shopWith("reports", "Follow the order", notesOf("reports")),
   shopWith("notes", "Follow the order", notesOf("tags")),
   shopWith("spans", "Follow the order", notesOf("spans")),
-  shopWith("slo", "How long will the budget last?", budgetOf("slo")),
-  shopWith("budget", "How long will the budget last?", budgetOf("burn")),
+  shopWith("slo", "Worth waking up? The 99% target allows 1% bad", budgetOf("slo")),
+  shopWith("budget", "Worth waking up? See how long the budget lasts", budgetOf("burn")),
   shopWith("sampled", "Which orders leave a trace?", (ops) => ({
     type: "sampled",
     ...tallyOf(ops),
