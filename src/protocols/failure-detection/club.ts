@@ -148,4 +148,8 @@ export const tuning = gapsOf(
   null,
   "failure-detection/tuning",
 );
-export const suspicion = gapsOf("suspicion", "How many gaps last at least this long?", [1, 2, 3]);
+export const suspicion = gapsOf(
+  "suspicion",
+  "The rarer a silence, the higher the suspicion (φ)",
+  [1, 2, 3],
+);

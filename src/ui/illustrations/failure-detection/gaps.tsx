@@ -20,7 +20,7 @@ import {
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { BIN, LONGEST, Pile } from "./parts/Pile.tsx";
-import { phiOf, rarityOf } from "./parts/rarity.ts";
+import { oddsOf, phiOf, rarityOf } from "./parts/rarity.ts";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
 
 const SAMPLES = 288;
@@ -80,7 +80,7 @@ function Row({
   const [left, size, figure] = isNarrow ? [56, 13, 42] : [116, 16, 80];
   const ground = height - 2 * size;
   const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
-  const ceiling = ground - (timeout === null ? 22 : 2.6 * size);
+  const ceiling = ground - (timeout === null ? 22 : (levels.length > 0 ? 2.6 : 3.9) * size);
   const peak = ceiling * Math.min(1, Math.sqrt(BIN / deviation));
   const curveFrom = (start: number) =>
     Array.from({ length: SAMPLES + 1 }, (_, i) => {
@@ -92,6 +92,7 @@ function Row({
   const alarm = timeout === null || isProbed ? width : xOf(timeout);
   const hue = isProbed ? "blue" : "orange";
   const mark = isProbed ? silence : timeout;
+  const threshold = Math.round(phiOf(((timeout ?? mean) - mean) / deviation));
   return (
     <>
       {/* A mountain would look like a second bell curve. */}
@@ -168,22 +169,33 @@ function Row({
       {mark !== null && (
         <>
           <path
-            d={`M${xOf(mark)} ${ground} V${(isProbed ? 4.2 : 2.2) * size}`}
+            d={`M${xOf(mark)} ${ground} V${(isProbed ? 4.2 : 3.2) * size}`}
             strokeWidth={3}
             style={{ stroke: color(hue) }}
           />
           <Chip
-            x={Math.max(9 * size, Math.min(xOf(mark), width - 9 * size))}
-            y={(isProbed ? 2.8 : 1.4) * size}
+            x={Math.max(9.6 * size, Math.min(xOf(mark), width - 9.6 * size))}
+            y={(isProbed ? 2.8 : 2) * size}
             text={
               isProbed
                 ? `Silent for ${seconds(mark)}\n${rarityOf((mark - mean) / deviation)}`
-                : `timeout ${seconds(mark)}: φ = ${Math.round(phiOf((mark - mean) / deviation))}`
+                : `timeout ${seconds(mark)}: suspicion φ = ${threshold}\nas rare as ${oddsOf(threshold)}`
             }
             hue={hue}
             size={1.1 * size}
           />
         </>
+      )}
+      {isProbed && (
+        <Chip
+          x={6}
+          y={7.6 * size}
+          anchor="start"
+          text={["How rare?", ...levels.map((_, i) => `φ = ${i + 1} (${oddsOf(i + 1)})`)].join(
+            "\n",
+          )}
+          size={size}
+        />
       )}
       {levels.map((level, i) => (
         <At key={i} x={xOf(level)} y={(0.55 + 0.11 * i) * ground}>

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { phiOf, rarityOf } from "./rarity.ts";
+import { oddsOf, phiOf, rarityOf } from "./rarity.ts";
 
 test.each([
   [1.2816, 1],
@@ -11,6 +11,10 @@ test.each([
 
 test("half of all gaps are longer than the mean", () => {
   expect(rarityOf(0)).toContain("1 gap in 2:");
+});
+
+test("each point of φ makes a gap ten times rarer", () => {
+  expect([1, 3, 8].map(oddsOf)).toEqual(["1 in 10", "1 in 1,000", "1 in 100 million"]);
 });
 
 test("an extreme gap still has a score", () => {
