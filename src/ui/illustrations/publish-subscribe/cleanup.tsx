@@ -145,6 +145,17 @@ function Picture({ width, height }: PictureProps<null>) {
             )}
           </At>
         ))}
+        {excess > 0 && (
+          <At x={span / 2} y={166}>
+            <Emblem name="package" x={-152} size={34} />
+            <Chip
+              x={20}
+              text={`Goal: keep only ${ROOM} events, and still get\nevery package to the right city`}
+              hue="warning"
+              size={14}
+            />
+          </At>
+        )}
         {CUSTOMERS.map((name, i) => (
           <At key={name} x={(span * (i + 0.5)) / CUSTOMERS.length} y={230}>
             <Doorstep name={name} deleted={excess === 0 ? deleted : null} />
