@@ -134,6 +134,17 @@ function Picture({ width, height }: PictureProps<null>) {
           size={font}
         />
       </g>
+      {isShared && (
+        <Chip
+          x={0.57 * width}
+          y={(hall + street - 20) / 2}
+          text={
+            "The duplicate got a new code, so it got in.\nFind a code that stops only the duplicate."
+          }
+          hue="warning"
+          size={font}
+        />
+      )}
       {SEATS.map((share) => (
         <At key={share} x={share * width} y={hall - 20} scale={zoom}>
           <Seat />

@@ -34,7 +34,8 @@ const CRASHES = ["At the start", "After step 1", "After step 2", "After the ack"
 
 function Picture({ width, height }: PictureProps<null>) {
   const [design, setDesign] = useState<Design>("Record first");
-  const [finished, setFinished] = useState(STEPS);
+  // The crash starts just before the ack, which is the case that the lesson just showed going wrong.
+  const [finished, setFinished] = useState(STEPS - 1);
   const { left, upper, lower, font, zoom, button } = width > 500 ? WIDE : NARROW;
   const { isRecorded, isCharged, isRedelivered, isRepeated, paid } = outcomeOf(design, finished);
   const pitch = (width - left - 1.6 * font) / STEPS;

@@ -71,7 +71,8 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
       />
       {wait > (isCutOff ? 100 : 34) && (
         <Text
-          x={xAt(sent) + wait / 2}
+          x={xAt(sent) + (isCutOff ? 6 : wait / 2)}
+          anchor={isCutOff ? "start" : "middle"}
           y={top}
           size={size}
           text={isCutOff ? "new timeout" : timeout}
