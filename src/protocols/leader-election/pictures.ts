@@ -264,7 +264,7 @@ export const track = defineChecks<typeof logEvents, ElectionMessage>().defineMet
       ? {
           type: "illustration",
           name: "leader-election/track",
-          title: "How far does each ID get?",
+          title: "Another way to elect: pass IDs around a ring",
           facts: { ...state, members: membersOf(world), rent: RENT },
         }
       : null,
