@@ -20,6 +20,7 @@ const LETTERS = "ABCDEFGHIJKLMNOPQRSTUVWXYZ".split("");
 
 const CHILD_WORDS = {
   "Who’s still in the game?": "Who’s still awake?",
+  "A player’s # goes up when they deny a rumor": "A bigger number means newer news",
   "Who pings whom in one period?": "Who calls whom?",
   "not pinged": "no call",
   "no ping": "no call",

@@ -114,6 +114,8 @@ function tableOf(
   };
 }
 
+const NUMBER_TITLE = "A player’s # goes up when they deny a rumor";
+
 const KINDS = { Ping: "ping", PingReq: "ping-req", Ack: "ack" } as const;
 
 /** Returns the member whose probe a message belongs to. */
@@ -248,15 +250,19 @@ const rumorMetric = (id: string, isLab = false, listener?: NodeId) =>
     figure(hops, world) {
       if (listener) {
         const heard = hops.filter(({ to }) => to === listener);
-        return tableOf(world, heard, { watched: ["n2", "n5", listener] });
+        return tableOf(world, heard, { watched: ["n2", "n5", listener], title: NUMBER_TITLE });
       }
+      const isRefuted = playersIn(world).some(({ incarnation }) => incarnation > 0);
       const shown = isLab ? hops.filter(({ at = 0 }) => world.time - at < NEWS_LINGERS) : hops;
       return tableOf(
         world,
         shown,
         isLab
           ? { isLab }
-          : { carriers: carriersIn(world, hops.length > 0), title: "Who told whom the news?" },
+          : {
+              carriers: carriersIn(world, hops.length > 0),
+              title: isRefuted ? NUMBER_TITLE : "Who told whom the news?",
+            },
       );
     },
   });

@@ -9,6 +9,8 @@ const [DROP, TILT] = [16, 8.7];
 
 export function Balance({ stories, winner }: Pick<Weighing, "stories" | "winner">) {
   const lean = winner === null ? 0 : 2 * winner - 1;
+  const numbers = stories.map(({ incarnation }) => incarnation);
+  const hasAges = winner !== null && numbers[0] !== numbers[1];
   return (
     <g>
       <g strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }}>
@@ -22,7 +24,15 @@ export function Balance({ stories, winner }: Pick<Weighing, "stories" | "winner"
           <Text y={-68} text={source} />
           <Panel x={-48} y={-56} width={96} height={56} hue={HUES[status]} />
           <Text y={-43} text={STATUS_NAMES[status]} hue={HUES[status]} />
-          <Text y={-19} text={`#${incarnation}`} size={26} />
+          <Text x={hasAges ? -26 : 0} y={-19} text={`#${incarnation}`} size={hasAges ? 24 : 26} />
+          {hasAges && (
+            <Text
+              x={13}
+              y={-18}
+              text={incarnation === Math.max(...numbers) ? "newer" : "older"}
+              size={13}
+            />
+          )}
           {winner !== null && <Mark x={48} y={-22} kind={winner === i ? "check" : "cross"} />}
         </At>
       ))}
