@@ -119,6 +119,8 @@ export const scenario = lesson({
     s2: "Ben",
     s3: "Cora",
     s4: "Dan",
+    "Panda 420’s dinner goes wherever the table says":
+      "Dinner goes to the city on the panda’s card",
     ranges: "piles",
     Shard: "Clerk",
     shard: "clerk",

@@ -143,8 +143,16 @@ const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
     },
   });
 
-export const depot = depotOf("depot", "Who has which packages?", ["s1", "s2", "s3", "s4"]);
-export const handover = depotOf("handover", "Who is in charge of the panda?", ["s2", "s3"]);
+export const depot = depotOf("depot", "Panda 420’s dinner goes wherever the table says", [
+  "s1",
+  "s2",
+  "s3",
+  "s4",
+]);
+export const handover = depotOf("handover", "Who is in charge of package 420, the panda?", [
+  "s2",
+  "s3",
+]);
 
 export interface Indexes {
   /** The city to which the panda moves, if the picture shows that write instead of a search. */
