@@ -49,6 +49,8 @@ export const childNames = {
   "no bid": "no price",
   Saving: "Boxing",
   "Billed twice!": "Two cakes!",
+  "Billed once": "One cake",
+  "The fix: keep asking, and hire no one else": "Keep asking the same baker",
   "Who gets the job?": "Who bakes the cake?",
   hired: "picked",
   "A task’s life cycle": "How’s the cake?",

@@ -296,6 +296,7 @@ export const pictures = [
   restaurantOf("menu", "c1’s menu", "menu"),
   restaurantOf("bill", "What does c1 owe?", "bill"),
   restaurantOf("bills", "What does c1 owe?", "bill", ["a1", "a2", "b1"]),
+  restaurantOf("polling", "The fix: keep asking, and hire no one else", "bill", ["a1", "a2", "b1"]),
   restaurantOf("disks", "What survives a crash?", "disks"),
   restaurantOf("race", "Which ending gets recorded first?", "race"),
   restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),

@@ -353,13 +353,13 @@ export function Bill({ facts, width, height, deciding }: Props) {
         size={size + 2}
         hue={isDouble ? "bad" : undefined}
       />
-      {isDouble && (
+      {(isDouble || (charges.length === 1 && facts.heard === "completed")) && (
         <Chip
           x={12 - half}
           y={0.81 * height}
           anchor="start"
-          text="Billed twice!"
-          hue="bad"
+          text={isDouble ? "Billed twice!" : "✓ Billed once"}
+          hue={isDouble ? "bad" : "good"}
           look="solid"
           size={size - 1}
         />
