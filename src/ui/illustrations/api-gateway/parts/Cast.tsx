@@ -49,7 +49,7 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
     <>
       <At y={top} opacity={status === "up" ? 1 : 0.45}>
         {id === "bot" ? (
-          <Emblem name="robot" size={size} />
+          <Emblem name="robot" y={0.02 * size} size={0.82 * size} />
         ) : (
           <Person id={id} size={size} mood={status === "up" ? mood : "asleep"} />
         )}
