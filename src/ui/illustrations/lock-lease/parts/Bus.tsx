@@ -114,7 +114,7 @@ export function Bus({ facts: { sold, tickets, isLab }, name, width, height }: St
       {lastDouble !== undefined && (
         <Chip
           x={width / 2 + (seats.indexOf(lastDouble) - 1) * Math.min(large, width / 2 - 43)}
-          y={0.47 * height - 7}
+          y={0.81 * height + 10}
           text="sold twice"
           hue="bad"
           look="solid"
