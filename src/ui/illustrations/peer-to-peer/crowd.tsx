@@ -166,7 +166,8 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
             <Head
               look={i}
               x={x}
-              y={top - 0.45 * head}
+              // A head hangs below the top of its bar, so that it never crosses the finish line.
+              y={Math.min(top + 0.7 * head, floor - 0.45 * head)}
               size={head}
               mood={share === 1 ? "happy" : share < best - FAR_BEHIND ? "sad" : "neutral"}
             />
