@@ -76,7 +76,7 @@ function Flight({ leg, from, to, y, hue, size, messages, isSecret, isSlow }: Fli
               width={52}
               height={0.4 * size + 22}
             >
-              <Envelope hue={leg.fate === "stalled" ? "warning" : hue} size={size} />
+              <Envelope hue={leg.fate === "stalled" ? "warning" : hue} size={0.85 * size} />
             </Clickable>
           </g>
           {isSlow && (
@@ -228,7 +228,14 @@ export function Trip({
     (attempt.precedesCrash || attempt.result === "crashed") && !isLab && viewer !== "client";
   return (
     <>
-      <Text x={(left + end) / 2} y={-label} text={name} size={size} hue="blue" weight={800} />
+      <Text
+        x={(left + end) / 2}
+        y={-label - (isSlow ? 3 * zoom : 0)}
+        text={name}
+        size={size}
+        hue="blue"
+        weight={800}
+      />
       <Flight
         {...flight}
         leg={request}
