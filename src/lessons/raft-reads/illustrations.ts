@@ -92,10 +92,11 @@ function methodOf(world: World, desks: readonly Desk[]): string {
   const reads = readsOf(raft);
   if (reads === "follower") return "Any server answers from its own board";
   if (reads === "log") return "Each read is logged, so it needs a majority";
+  const hasSuccessor =
+    desks.some(({ role }) => role === "down") &&
+    desks.some(({ role, term }) => role === "leader" && term > 1);
   if (!ruleOn(raft, "read-index"))
-    return desks.some(({ role }) => role === "down")
-      ? "A new leader answers without waiting"
-      : "Only a leader answers reads";
+    return hasSuccessor ? "A new leader answers without waiting" : "Only a leader answers reads";
   if (reads === "lease") return "A lease: followers promise not to elect a rival";
   if (usesFollowerReadIndex(raft)) return "Followers check with the leader first";
   const needsNoOp = ({ check, log }: Desk) =>
