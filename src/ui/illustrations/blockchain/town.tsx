@@ -37,6 +37,7 @@ import { customerMood, punchlineOf, remarkOn, shopMood } from "./parts/moods.ts"
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Pile } from "./parts/Pile.tsx";
 import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
+import { isAtRisk, isRobbed } from "./parts/risk.ts";
 import { Eclipse } from "./parts/Eclipse.tsx";
 
 /** `street` is where the ground starts, `middle` is the miners' height, and `mines` is the width that they share. */
@@ -74,7 +75,9 @@ function Rig({
   miner: { id, ink, share, tip, hasPayment },
   layout: { rig, scale },
   isUnknown,
+  isShopRobbed,
 }: {
+  readonly isShopRobbed: boolean;
   /** The learner can't see another miner's ledger during a decision. */
   readonly isUnknown: boolean;
   readonly miner: Miner;
@@ -99,7 +102,7 @@ function Rig({
   ) : (
     <Cube
       size={Math.max(0.46 * rig, tip.height > 99 ? 27 : 0)}
-      hue={hueFor(tip.ink)}
+      hue={hueFor(tip.ink, isShopRobbed)}
       text={String(tip.height)}
     />
   );
@@ -545,6 +548,7 @@ function Picture(picture: PictureProps<Town>) {
           <Rig
             miner={miner}
             layout={layout}
+            isShopRobbed={isRobbed(facts)}
             isUnknown={deciding !== null && deciding !== miner.id}
           />
         </At>
@@ -637,7 +641,13 @@ function Picture(picture: PictureProps<Town>) {
           }
           y={links ? (isWide ? 19 : 14) : street + 8}
           text={headline}
-          hue={sale === "reversed" ? "bad" : sale === "delivered" ? "good" : "warning"}
+          hue={
+            sale === "reversed"
+              ? "bad"
+              : sale === "delivered" && !isAtRisk(facts.blocks)
+                ? "good"
+                : "warning"
+          }
           size={font}
         />
       )}

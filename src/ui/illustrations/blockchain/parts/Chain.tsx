@@ -14,6 +14,7 @@ import {
 import { Confirmations } from "./Confirmations.tsx";
 import { leadOf } from "./lead.ts";
 import { Cube, hueFor } from "./Props.tsx";
+import { isAtRisk, isRobbed } from "./risk.ts";
 
 type Block = Town["blocks"][number];
 
@@ -214,7 +215,12 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         return (
           <At key={id} {...placeOf(block)}>
             <Explained {...entryOf(block)}>
-              <Cube size={size} hue={hueFor(epoch)} text={String(height)} state={state} />
+              <Cube
+                size={size}
+                hue={hueFor(epoch, isRobbed(facts))}
+                text={String(height)}
+                state={state}
+              />
             </Explained>
             {mark !== undefined && (
               <Emblem name="coin" x={-size / 2} y={-size / 2} size={0.55 * size} />
@@ -251,6 +257,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       <Confirmations
         places={confirming.filter((block) => shown.includes(block)).map(placeOf)}
         size={size}
+        isAtRisk={isAtRisk(facts.blocks)}
         hasCount={
           (isRoomy || (isPeaceful && width > 500)) &&
           confirming.every(
@@ -269,14 +276,16 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
           (isLab || (width < 500 && measure(followers, 13) > 1.8 * names)) && isLast(block)
             ? x + 0.67 * size + 6 - half
             : x;
+        const isTakenBack = block.mark.includes("self");
+        const isTheft = isTakenBack && !block.state && isRobbed(facts);
         return (
           <Chip
             key={block.id}
             x={Math.max(Math.min(x, limit), half)}
             y={y + size / 2 + 11}
             text={text}
-            hue={block.by === facts.customer ? "lime" : "good"}
-            look={block.state === "gone" ? "gone" : "soft"}
+            hue={isTheft ? "bad" : isTakenBack ? "warning" : "good"}
+            look={block.state === "gone" ? "gone" : isTheft ? "solid" : "soft"}
             size={13}
           />
         );

@@ -9,6 +9,7 @@ import {
   Explained,
   Head,
   hueOf,
+  Mark,
   Panel,
   SCENERY,
   Text,
@@ -134,16 +135,17 @@ export function Election({ facts: { miners, customer }, width, height }: Contest
         y={top - 6}
         width={COLUMNS * cell + 20}
         height={ROWS * cell + 12}
-        hue="lime"
+        hue="bad"
       />
       <Chip
         x={left + (COLUMNS * cell) / 2}
         y={top - 24}
-        text={`${customer}: ${COLUMNS * ROWS} votes`}
-        hue="lime"
+        text={`${customer} wins: ${COLUMNS * ROWS} fake votes`}
+        hue="bad"
         look="solid"
         size={font}
       />
+      <Mark kind="cross" x={width - 16} y={top - 12} size={1.4 * font} />
       {Array.from({ length: COLUMNS * ROWS }, (_, i) => (
         <At
           key={i}

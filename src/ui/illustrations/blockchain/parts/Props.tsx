@@ -16,8 +16,11 @@ import {
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.6 };
 
-export const hueFor = (ink: number | null | undefined): Hue =>
-  typeof ink === "number" ? hueOf(ink) : "gray";
+/** Returns a block's color. The attacker's blocks are lime, and they turn red once they've robbed the shop. */
+export function hueFor(ink: number | null | undefined, isRobbed = false): Hue {
+  const hue = typeof ink === "number" ? hueOf(ink) : "gray";
+  return isRobbed && hue === "lime" ? "bad" : hue;
+}
 
 interface CubeProps {
   readonly size: number;
