@@ -212,6 +212,7 @@ export const childWords = {
   wasted: "didn’t help",
   "messages wasted": "calls didn’t help",
   "have the update": "know the news",
+  "Fewest rounds to the flag wins, but messages cost too": "Who gets to the flag first?",
   "Who has the update, round by round": "Who knows the news, call by call",
   "newly informed": "just heard",
   Mode: "How kids share",

@@ -327,7 +327,10 @@ const roundsMetric = (id: string, extraOf: (world: World, sent: number) => Parti
     figure: ({ informed, sent }, world): Illustration<Rounds> => ({
       type: "illustration",
       name: "gossip/rounds",
-      title: "Who has the update, round by round",
+      title:
+        id === "race"
+          ? "Fewest rounds to the flag wins, but messages cost too"
+          : "Who has the update, round by round",
       facts: {
         total: world.nodes.length,
         informed: withIdleRounds(informed, world),

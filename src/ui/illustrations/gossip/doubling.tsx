@@ -53,7 +53,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
     <g>
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
       {rows.map((row, round) => {
-        const size = Math.min(0.45 * band, (0.7 * (width - left)) / row.length);
+        const full = Math.min(0.45 * band, (0.7 * (width - left)) / row.length);
         return (
           <g key={round}>
             <Text
@@ -76,6 +76,9 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
             )}
             {row.map((slot, i) => {
               if (!slot) return null;
+              // The last row is crowded, so a sender is small there, and only the row above names it.
+              const isMinor = round === 4 && slot.kind === "knew";
+              const size = isMinor ? 0.6 * full : full;
               const [x, y] = place(round, i);
               const [px, py] = place(Math.max(0, round - 1), i >> 1);
               const from = [px, py + 0.28 * band + 18] as const;
@@ -126,7 +129,7 @@ function Picture({ facts, width, height }: PictureProps<Doubling>) {
                         <Hat id={slot.id} size={size} isOnHead />
                       </At>
                     </Explained>
-                    {(isWide || round < 4 || isWasted) && (
+                    {!isMinor && (isWide || round < 4 || isWasted) && (
                       <Text y={0.62 * size + 8} text={slot.id} size={13} />
                     )}
                     {isWasted && isWide && (

@@ -115,9 +115,9 @@ function Chart({
       {informed.map((count, round) => {
         const level = bottom - unit * Math.min(count, total);
         const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
-        // A large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
+        // On a phone, a large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
         const [hasKnown, hasMissing] =
-          total > 100 ? [2 * count <= total, 2 * count > total] : [!race, true];
+          total > 100 && !isWide ? [2 * count <= total, 2 * count > total] : [!race, true];
         const size = hasPhases && total <= 20 ? 17 : 13;
         return (
           <At key={round} x={left + step * (round + 0.5)}>
@@ -165,6 +165,19 @@ function Chart({
       {race && informed.at(-1) === total && informed.length < usualFor(total) && (
         <At x={left + step * (informed.length + 0.1)} y={bottom} scale={step / 48}>
           <FinishFlag />
+          {isWide && (
+            <>
+              <Text
+                x={24}
+                y={-34}
+                text={`${informed.length - 1}`}
+                hue={KNOWS}
+                size={24}
+                weight={800}
+              />
+              <Text x={25} y={-12} text="rounds" hue={KNOWS} size={13} />
+            </>
+          )}
         </At>
       )}
       {hasPhases && half > 0 && (

@@ -35,7 +35,7 @@ function Picture({ facts, width, height }: PictureProps<Rounds>) {
       <At x={0.6 * width} y={horizon + 4} scale={height / 420}>
         <Stage hue="gray" isOpen={false} />
       </At>
-      <Chip x={0.6 * width} y={1.4 * size} text="Wrong city" size={size} />
+      <Chip x={0.6 * width} y={1.4 * size} text="Wrong city" hue="bad" size={size} />
       {pilesOf(facts).map(({ round, count }, i, piles) => (
         <At key={round} x={8 + pitch * (i + 0.5)} y={floor}>
           {Array.from({ length: count }, (_, n) => (

@@ -157,7 +157,7 @@ function Picture(props: PictureProps<Venues>) {
             <Chip
               y={horizon - 130 * scale - (isTall ? (groups.length > 2 ? 28 : 22) : 12)}
               text={`${news?.city ?? (groups.length > 2 ? "No news" : "Wrong city")}: ${members.length}${isTall ? written : ""}`}
-              hue={hue}
+              hue={!news && groups.length <= 2 && members.length > 0 ? "bad" : hue}
               look={isOpen ? "solid" : "soft"}
               size={isTall && column > 300 ? 20 : isTall && width > 500 ? 17 : 13}
             />
