@@ -272,7 +272,10 @@ const remedies = ["Hinted handoff", "Read repair", "Anti-entropy"].map((title, s
 
 export const shops = [
   ...remedies,
-  fixedPicture("lineup", { name: "anti-entropy/lineup", title: "Whose address is wrong?" }),
+  fixedPicture("lineup", {
+    name: "anti-entropy/lineup",
+    title: "Puzzle: find the wrong address in four tries",
+  }),
   fixedPicture("depth", {
     name: "anti-entropy/depth",
     title: "The cost of finding one differing leaf",

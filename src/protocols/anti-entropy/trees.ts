@@ -112,7 +112,7 @@ const hashing = figureMetric("hashing", (world): Illustration<Forest> | null =>
     ? {
         type: "illustration",
         name: "anti-entropy/hashing",
-        title: "Making fingerprints",
+        title: "Before Fay moves: making fingerprints",
         facts: forestIn(world),
       }
     : null,
@@ -125,7 +125,7 @@ export interface Outage {
 const outage = figureMetric("outage", (): Illustration<Outage> => ({
   type: "illustration",
   name: "anti-entropy/outage",
-  title: "Whose updates get lost?",
+  title: "Puzzle: which lost updates are cheap to find?",
   facts: { names: CUSTOMERS },
 }));
 
@@ -190,7 +190,7 @@ const shipment = defineMetric<Load>({
 });
 
 export const trees = [
-  treesMetric("one-tree", "one", "n1’s tree of hashes"),
+  treesMetric("one-tree", "one", "Before Fay moves: n1’s tree of hashes"),
   treesMetric("both-trees", "both", "Merkle trees of n1 and n2"),
   treesMetric("asked", "compared", "What n1 and n2 have compared"),
   treesMetric("my-tree", "mine", "Your tree, and what n2 has sent"),

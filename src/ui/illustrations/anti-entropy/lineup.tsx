@@ -54,12 +54,15 @@ function reportOn({ from, to, pairs }: Search): { text: string; hue: Hue } {
       hue: "bad",
     };
   const last = pairs.at(-1);
+  if (last === undefined)
+    return {
+      text: `A and B disagree on one of these ${to - from} rows.\nDrag the blue box over a group to check.`,
+      hue: "gray",
+    };
   const news =
-    last === undefined
-      ? "Exactly one row differs at B."
-      : last[0] === last[1]
-        ? "Same hash, so that group is fine."
-        : "Different hash, so it’s in that group.";
+    last[0] === last[1]
+      ? "Same hash, so that group is fine."
+      : "Different hash, so it’s in that group.";
   return { text: `${news}\n${to - from} suspects`, hue: "gray" };
 }
 
@@ -145,7 +148,7 @@ function Picture({ width, height }: PictureProps<null>) {
                 text: `n1: ${pair[0]}\nn2: ${pair[1]}`,
                 hue: pair[0] === pair[1] ? "good" : "bad",
               } as const)
-            : ({ text: `hash ${i + 1}`, look: "open" } as const))}
+            : ({ text: `Try ${i + 1}\nA = B?`, look: "open" } as const))}
         />
       ))}
       <Cheer when={to - from === 1} />

@@ -24,14 +24,14 @@ const PICKS = 4;
 const ROUNDS = [
   {
     hashes: 7,
-    task: "Keep the repair down to 7 hashes.",
+    task: "Goal: find them by comparing only 7 hashes.",
     won: "Four neighbors take no more hashes than one!",
     lost: "Too many. Can they share more of a path?",
     next: "Round 2",
   },
   {
     hashes: 15,
-    task: "Now make it compare all 15 hashes.",
+    task: "Goal: make the repair compare all 15 hashes.",
     won: "Scattered changes leave nothing to skip!",
     lost: "Some hashes were skipped. Why those?",
     next: "Play again",
@@ -82,7 +82,7 @@ function Picture({ facts: { names }, width, height }: PictureProps<Outage>) {
           text={
             hasRun
               ? `${counts.join(" + ")} = ${total} hashes\n${isWon ? goal.won : goal.lost}`
-              : `${goal.task}\nPick ${PICKS - picks.length}${picks.length > 0 ? " more" : " customers"}.`
+              : `Pick ${PICKS - picks.length} ${picks.length > 0 ? "more" : "customers"} whose updates B misses.\n${goal.task}`
           }
           hue={hasRun ? (isWon ? "good" : "bad") : "blue"}
           size={size}
@@ -136,6 +136,15 @@ function Picture({ facts: { names }, width, height }: PictureProps<Outage>) {
           </At>
         );
       })}
+      {isWide && !hasRun && (
+        <Text
+          x={width / 2}
+          y={first + 64}
+          text={"Each ? is a hash that A and B\nmight have to compare."}
+          size={16}
+          weight={500}
+        />
+      )}
       {hasRun && (
         <At x={isWide ? width / 2 : width - 52} y={isWide ? first + 64 : first - 12}>
           <Button

@@ -88,7 +88,7 @@ function Shelves({ facts, width, height }: PictureProps<Shipment>) {
   });
 }
 
-/** Draws one crate that the learner can stretch. Each doubling of its rows adds the same length. */
+/** Draws one crate that the learner can stretch along a slot. Each doubling of its rows adds the same length. */
 function Crate({ facts, width, height }: PictureProps<Shipment>) {
   const dial = useEnvironment().dialFor("set table");
   if (!dial) return null;
@@ -99,14 +99,16 @@ function Crate({ facts, width, height }: PictureProps<Shipment>) {
     shortest + ((0.9 * width - shortest) * Math.log(rows / least)) / Math.log(most / least);
   return (
     <At x={left} y={0.475 * height}>
-      <rect
-        y={-half}
-        width={lengthOf(facts.perLeaf)}
-        height={2 * half}
-        rx={3}
-        strokeWidth={1.5}
-        style={{ fill: SURFACE, stroke: EDGE }}
-      />
+      <g strokeWidth={1.5} style={{ stroke: EDGE }}>
+        <rect y={-half} width={0.93 * width} height={2 * half} rx={3} style={{ fill: SURFACE }} />
+        <rect
+          y={-half}
+          width={lengthOf(facts.perLeaf)}
+          height={2 * half}
+          rx={3}
+          style={{ fill: tint("blue") }}
+        />
+      </g>
       <Text x={6} anchor="start" text={`Leaf: ${count(facts.perLeaf)} rows`} size={size} />
       <Handle setting="set table" at={(rows) => [lengthOf(rows), 0]} />
     </At>
