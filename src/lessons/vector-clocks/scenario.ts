@@ -87,7 +87,8 @@ export const scenario = lesson({
     "Newer: replace": "Take the new one",
     "Old news: ignore": "Old news: toss it",
     "Same: ignore": "Same: toss it",
-    "One block per known event": "One block for each thing that you know about",
+    "To spot old news, count the events that you know about":
+      "One block for each thing that you know about",
     message: "card",
     Message: "Card",
     "merge on receive": "copy bigger numbers",

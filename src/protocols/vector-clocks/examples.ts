@@ -21,7 +21,7 @@ export const examples = [
   figureMetric("alibi", (): Illustration<readonly Clue[]> => ({
     type: "illustration",
     name: "vector-clocks/alibi",
-    title: "Who stole the cookie? Not you!",
+    title: "Puzzle: build a vector that fits all three cards",
     facts: CLUES,
   })),
   figureMetric("servers", (): Illustration<readonly number[]> => ({

@@ -91,8 +91,8 @@ const history = (id: string, title: string, seconds: number, topic: History["top
     },
   });
 
-const MERGE = "One block per known event";
-const COMPARE = "Who knows something that the other doesn’t?";
+const MERGE = "To spot old news, count the events that you know about";
+const COMPARE = "Old news, or did neither know about the other?";
 const PAST = "A vector counts its causal history";
 
 export const historyPictures = [

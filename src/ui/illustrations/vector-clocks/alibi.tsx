@@ -22,6 +22,12 @@ import { formatVector, signOf, Stamp } from "./parts/Vectors.tsx";
 import { flawIn } from "./parts/verdict.ts";
 
 const RELATIONS = { "<": "before", ">": "after", "∥": "concurrent" };
+/** What each relation asks of the learner's entries. */
+const RULES = {
+  "<": "Don’t go above\nany of these",
+  ">": "Don’t go below\nany of these",
+  "∥": "Go above one,\nbelow another",
+};
 const HEIGHTS = [0, 1, 2, 3, 4];
 
 interface CardProps {
@@ -49,6 +55,9 @@ function Card({ clue, mine, width, height, font }: CardProps) {
       <At y={-2}>
         <Stamp vector={clue.vector} cell={1.7 * font} />
       </At>
+      {width > 300 && (
+        <Text x={0.31 * width} y={-2} text={RULES[clue.sign]} size={16} weight={500} />
+      )}
       <Text
         y={0.33 * height}
         text={flaw ?? `✓ You’re ${RELATIONS[clue.sign]}`}
@@ -73,7 +82,7 @@ function Picture({ facts, width, height }: PictureProps<readonly Clue[]>) {
         <Skyline vector={mine} cell={cell} hasHandles isHappy={isSolved} />
         <Chip
           y={1.87 * cell}
-          text={isSolved ? "A perfect alibi!" : "Your event"}
+          text={isSolved ? "A perfect alibi!" : "Your event’s vector"}
           hue={isSolved ? "good" : "gray"}
           look="solid"
           size={font}

@@ -243,6 +243,8 @@ function Tracks(props: Props) {
 /** Draws the lists in flight. One that overtakes another moves aside. */
 function Mail(props: Props) {
   const { roommates, mail, hasVersions } = props.facts;
+  const { you, isChallenge, isLab, isForChild } = useEnvironment();
+  const hasNotes = placesOf(props).isLarge && you === null && !isChallenge && !isLab && !isForChild;
   const indexOf = (id: string) => roommates.findIndex((one) => one.id === id);
   const flying = props.messages.filter(({ fate }) => fate === "flying");
   return flying.map(({ id, from, to, progress }) => {
@@ -255,6 +257,11 @@ function Mail(props: Props) {
     const isCrossing = a > 0 && b > 0 && flying.some((one) => one.from === to && one.to === from);
     const offset = isCrossing ? (a < b ? -22 : 34) : 0;
     const outward = Math.sign(x - props.width / 2);
+    // Every send is an event, so the sender's own copy of a slow list can have a higher entry by now.
+    const isEarlier =
+      hasVersions &&
+      version.duration >= SLOW &&
+      roommates[a]!.versions.some(({ vector }) => vector[from]! > version.vector[from]!);
     return (
       <At key={id} x={x - (isPassing ? 92 * outward : 0)} y={y + offset}>
         {version.duration >= SLOW && (
@@ -266,6 +273,9 @@ function Mail(props: Props) {
               <Emblem name="snail" x={54} y={12} size={32} />
             </Explained>
           </g>
+        )}
+        {isEarlier && hasNotes && progress > 0.4 && (
+          <Chip y={-41} text={`${from}’s earlier send`} size={13} />
         )}
         <Token
           choices={to === props.deciding ? CHOICES : []}
