@@ -176,7 +176,7 @@ const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title"
 
 export const street = visits("street", {
   name: "session-guarantees/street",
-  title: "When is the party?",
+  title: "When is the party? (A2 is write number 2, made at A)",
 });
 export const hall = visits("hall", { name: "session-guarantees/hall", title: "At the party hall" });
 export const arrival = visits("arrival", {
@@ -229,7 +229,7 @@ export const diagrams = [
   figureMetric("counter", (): Illustration<object> => ({
     type: "illustration",
     name: "session-guarantees/counter",
-    title: "Does B have the writes that each client needs?",
+    title: "Puzzle: copy to B the writes that its clients wait for",
     facts: {},
   })),
   figureMetric("desk", (): Illustration<object> => ({

@@ -9,6 +9,7 @@ import {
   SCENERY,
   Scenery,
   Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -44,6 +45,10 @@ function Client({
   size,
 }: (typeof CLIENTS)[number] & { readonly seen: Entries; readonly size: number }) {
   const isServed = covers(seen, token);
+  const { nameOf } = useEnvironment();
+  const missing = Object.entries(token).flatMap(([by, number]) =>
+    seen[by]! < number ? `${nameOf(by)}${number}` : [],
+  );
   const hues = Object.fromEntries(
     Object.entries(token).map(
       ([by, number]) => [by, seen[by]! >= number ? "good" : "warning"] as const,
@@ -61,6 +66,12 @@ function Client({
         x={3 * size}
         y={4 * size}
         size={2 * size}
+      />
+      <Text
+        y={6.3 * size}
+        text={isServed ? "served" : `waits for ${missing.join(", ")}`}
+        hue={isServed ? "good" : "warning"}
+        size={Math.max(13, 0.8 * size)}
       />
     </>
   );
@@ -99,7 +110,7 @@ function Picture({ width, height }: PictureProps<object>) {
             x={xOf(0) + 4}
             y={-1.7 * size}
             anchor="start"
-            text={`Fetch from ${name}`}
+            text={`Drag to fetch from ${name}`}
             size={size}
           />
           {writes.map((number, i) => (
@@ -138,7 +149,7 @@ function Picture({ width, height }: PictureProps<object>) {
         {...score}
         x={0.73 * width}
         text={`Fetched: ${fetched} (max ${MAX_FETCHED})`}
-        hue={fetched > MAX_FETCHED ? "bad" : "good"}
+        hue={fetched > MAX_FETCHED ? "bad" : isWon ? "good" : "gray"}
       />
       <Cheer when={isWon} />
     </>

@@ -416,7 +416,11 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
           )}
           {isWide && numbered && numbered.counter > 1 && (
             <At key={visit.server} x={hasPrevious ? besidePreviousX : cardX} y={344}>
-              {visit.f === "read" ? <Sticky server={visit.server} /> : <Numbering {...numbered} />}
+              {visit.f === "read" ? (
+                <Sticky server={visit.server} />
+              ) : (
+                <Numbering {...numbered} earlier={facts.trail} />
+              )}
             </At>
           )}
           {hasBystander && bystander && (
