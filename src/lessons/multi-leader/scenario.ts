@@ -122,6 +122,7 @@ function namesOf(ids: readonly string[]) {
       "Last write wins": "Later card wins",
       concurrent: "crossed",
       "Each has a write that the other lacks": "The postcards crossed in the mail",
+      "With three leaders, writes can arrive out of order": "One postcard can pass another",
       "Where are we going? (1 of 2 rows shown)": "One line from each house’s calendar",
       dropped: "erased",
       removed: "erased",

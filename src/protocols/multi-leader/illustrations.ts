@@ -135,7 +135,12 @@ export const ocean = defineChecks<typeof logEvents, LeaderMessage>().defineMetri
     return {
       type: "illustration",
       name: "multi-leader/ocean",
-      title: rule === "merge" ? "What’s on the snack list?" : "Where are we going?",
+      title:
+        rule === "merge"
+          ? "What’s on the snack list?"
+          : ids.length > 2
+            ? "With three leaders, writes can arrive out of order"
+            : "Where are we going?",
       facts: {
         rule: routing === "home" ? "home" : rule,
         sites,

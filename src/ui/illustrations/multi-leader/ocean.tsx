@@ -29,10 +29,10 @@ import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
 import { Winder } from "./parts/Winder.tsx";
 
-/** Where a postcard from the west coast to the island starts and ends, in the wide picture. */
+/** Where a postcard from the west coast to the island starts and ends, in the wide picture. It stays beside its cable. */
 const ISLAND_ROUTE: readonly [Point, Point] = [
-  [240, 170],
-  [262, 246],
+  [208, 250],
+  [238, 288],
 ];
 
 /** A link with a longer delay than this, in simulated µs, gets a snail in the final challenge. */
@@ -73,6 +73,11 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   // A write on its way to the island is a postcard instead of a label, if it has room and covers no scissors.
   const hasIslandCards = isWide && !canCutIsland;
   const islandMail = hasIslandCards ? news.filter(({ fate }) => fate !== "flying") : news;
+  const islandCards = hasIslandCards
+    ? flying.filter(({ from, to, label }) => to === "n3" && cardOf(label, from))
+    : [];
+  const first = sites[2]?.got.length === 1 ? sites[2].got[0]!.value : null;
+  const late = first && !deciding && islandCards.find(({ label }) => label !== first);
   // On a phone, the island's comparison touches Alice's cable, so it waits until cables can't be clicked.
   const hasIslandVerdict = (sites[2]?.got.length ?? 0) > 1 && (isWide || !canCutIsland);
   const isCrossing = flying.some(({ from, to }) => from[0] === to[0]);
@@ -193,6 +198,14 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const isInFlight = flying.some(({ from, to }) =>
           [from, to].every((id) => id === client || id === far),
         );
+        const toIsland = {
+          from: mirror(side, [wall, base - 20]),
+          to: mirror(side, [
+            width / 2 - (isWide ? 56 : 36) * props,
+            islandY - (isWide ? 65 : 72) * props,
+          ]),
+        };
+        const mail = islandCards.findLast(({ from }) => from === leader);
         const [ticketX, ticketY] = mirror(side, ticket);
         const bubble = isWide
           ? ({
@@ -219,18 +232,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
               messages={unlanded}
               hasLabel={false}
             />
-            {hasIsland && (
-              <Cable
-                a={leader}
-                b="n3"
-                from={mirror(side, [wall, base - 20])}
-                to={mirror(side, [
-                  width / 2 - (isWide ? 56 : 36) * props,
-                  islandY - (isWide ? 65 : 72) * props,
-                ])}
-                messages={islandMail}
-              />
-            )}
+            {hasIsland && <Cable a={leader} b="n3" {...toIsland} messages={islandMail} />}
+            {mail && <Arrow {...toIsland} hue={hueOf(mail.label)} width={4} isDashed />}
             {usesFar && (
               <Cable
                 a={client}
@@ -334,18 +337,26 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
           <Verdict site={featured} rule={rule} isRoomy={isWide} />
         </At>
       )}
-      {hasIslandCards &&
-        flying.map(({ id, from, to, label, progress }) => {
-          const card = to === "n3" ? cardOf(label, from) : undefined;
-          const [x, y] = mirror(from === "n1" ? 0 : 1, along(...ISLAND_ROUTE, progress));
-          return (
-            card && (
-              <At key={id} x={x} y={y} scale={1.1}>
-                <Card card={card} rule={rule} />
-              </At>
-            )
-          );
-        })}
+      {late && (
+        <Chip
+          x={width / 2}
+          y={cableY + 62}
+          text={`${first} reached n3 first.\n${late.label} is still on its way.`}
+          hue="warning"
+          size={17}
+        />
+      )}
+      {islandCards.map(({ id, from, label, progress }) => {
+        const card = cardOf(label, from);
+        const [x, y] = mirror(from === "n1" ? 0 : 1, along(...ISLAND_ROUTE, progress));
+        return (
+          card && (
+            <At key={id} x={x} y={y} scale={1.1}>
+              <Card card={card} rule={rule} />
+            </At>
+          )
+        );
+      })}
       {hasIslandVerdict && (
         <At x={isWide ? width / 2 : 56} y={cableY + (isWide ? 72 : 124)} scale={isWide ? 1.2 : 1}>
           <Verdict site={sites[2]!} rule={rule} />

@@ -125,7 +125,7 @@ export function Building({ site, rule, hue, time, isHidden, isLab, isSingle }: B
             )}
           </At>
         ))}
-        {isDown && <Mark kind="cross" x={54} y={hasClock ? -72 : -64} />}
+        {isDown && <Mark kind="cross" x={56} y={-72} size={16} />}
       </Clickable>
       {hasArrivals(site, rule) && !isHidden && (
         <At y={59}>
