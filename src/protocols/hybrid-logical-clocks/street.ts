@@ -291,13 +291,17 @@ function factsOf(
 }
 
 const TITLE = "Which price wins?";
+const TITLES: Partial<Record<Street["topic"], string>> = {
+  drift: "No two clocks tick at the same speed",
+  times: "n2 stamps a write with the latest of three times",
+};
 
 /** Creates a picture of two replicas and the clients who use them. */
 const streetOf = (id: string, topic: Street["topic"], shops: NodeId[], clients: NodeId[]) =>
   watch(id, shops[1]!, (seen, world) => ({
     type: "illustration",
     name: "clock-skew/street",
-    title: topic === "drift" ? "No two clocks tick at the same speed" : TITLE,
+    title: TITLES[topic] ?? TITLE,
     facts: factsOf(seen, world, topic, shops, clients),
   }));
 

@@ -58,7 +58,13 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <Scenery width={width} height={height} fill={SCENERY.sky} />
       <rect y={board} width={width} height={height - board} style={{ fill: SCENERY.paper }} />
-      <Text x={left - 12} y={0.09 * height} anchor="end" text="Targets" size={size} />
+      <Text
+        x={left - 12}
+        y={0.09 * height}
+        anchor="end"
+        text={isWide ? "Make B get" : "Targets"}
+        size={size}
+      />
       {TARGETS.map((text, i) => (
         <At key={text} x={left + ((width - left) * (i + 0.4)) / 3} y={0.09 * height}>
           <Chip
@@ -119,6 +125,14 @@ function Picture({ width, height }: PictureProps<null>) {
         text={isDelivered ? result.reason : promptOf(isSolved)}
         size={isWide ? 19 : 13}
       />
+      <Text
+        x={10}
+        y={height - 16}
+        anchor="start"
+        text={`“${describeStamp(MEMORY)}” is a time and a tiebreaking counter.`}
+        size={isWide ? 16 : 13}
+        weight={500}
+      />
       <ExampleTag x={width - 8} y={height - 16} anchor="end" size={13} />
       <Cheer when={isSolved} />
     </>
@@ -126,7 +140,7 @@ function Picture({ width, height }: PictureProps<null>) {
 }
 
 const promptOf = (isSolved: boolean): string =>
-  isSolved ? "You hit all three targets!" : "Make B get each target, in any order.";
+  isSolved ? "You hit all three targets!" : "Drag the bars, and then deliver the message.";
 
 export default {
   sizes: [

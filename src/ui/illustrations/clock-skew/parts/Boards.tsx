@@ -306,8 +306,18 @@ export function Times(props: BoardProps) {
       />
       {!isNarrow && (
         <>
-          <Text x={3.5 * step + 6} y={0.28 * height} text={`receiving: #${received}`} size={15} />
-          <Text x={3.5 * step + 6} y={0.72 * height} text={`sending: #${received + 1}`} size={15} />
+          <Text
+            x={3.5 * step + 6}
+            y={0.28 * height}
+            text={received === 0 ? "counter restarts: #0" : `receiving: #${received}`}
+            size={15}
+          />
+          <Text
+            x={3.5 * step + 6}
+            y={0.72 * height}
+            text={`+1 for sending: #${received + 1}`}
+            size={15}
+          />
         </>
       )}
       <Chip
