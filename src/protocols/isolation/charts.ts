@@ -45,13 +45,13 @@ export const examples = [
   figureMetric("menu", (): Illustration<null> => ({
     type: "illustration",
     name: "isolation/menu",
-    title: "If dirty writes were allowed",
+    title: "Puzzle: if dirty writes were allowed, could orders mix?",
     facts: null,
   })),
   figureMetric("rounds", (): Illustration<null> => ({
     type: "illustration",
     name: "isolation/rounds",
-    title: "What Bob finds in each room",
+    title: "Puzzle: Ann moves patients while Bob counts them",
     facts: null,
   })),
   figureMetric("tickets", (): Illustration<null> => ({

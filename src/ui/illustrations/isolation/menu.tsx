@@ -6,6 +6,7 @@ import {
   Arrow,
   At,
   Bubble,
+  Chip,
   color,
   EDGE,
   Emblem,
@@ -27,6 +28,10 @@ const ORDERS = [
   { id: "bob", words: "Pizza with\nolives!", foods: ["pizza", "olive"] },
 ];
 
+const FOOD_NAMES = [
+  ["cake", "cherries"],
+  ["pizza", "olives"],
+];
 const ROWS = ["dish", "topping"];
 const NAMES = ["Ann", "Bob"];
 
@@ -43,6 +48,20 @@ function Row({ row, writers, size }: RowProps) {
     <>
       <Panel x={-4.2 * size} y={0} width={8.4 * size} height={10.6 * size} />
       <Text y={1.1 * size} text={row === 0 ? "Dish" : "Topping"} size={size} />
+      {last === undefined && (
+        <At y={5 * size}>
+          {ORDERS.map(({ id, foods }, side) => (
+            <Emblem key={id} name={foods[row]!} x={(side - 0.5) * 4.6 * size} size={2.6 * size} />
+          ))}
+          <Text text="or" size={size} weight={500} />
+          <Text
+            y={2.4 * size}
+            text="Last write wins"
+            size={Math.max(13, 0.8 * size)}
+            weight={500}
+          />
+        </At>
+      )}
       {writers.map((side, turn) => (
         <At
           key={side}
@@ -108,7 +127,10 @@ function Picture({ width, height }: PictureProps<null>) {
                     height={3.2 * size}
                     onPress={() => setTurns([...turns, side])}
                   >
-                    <Text text={`Write\n${next}`} size={size} />
+                    <Text
+                      text={`Write\n${FOOD_NAMES[side]![stepsTaken(turns, side)]}`}
+                      size={size}
+                    />
                   </Button>
                 </At>
               )}
@@ -147,6 +169,14 @@ function Picture({ width, height }: PictureProps<null>) {
             size={size}
           />
         </At>
+        {!isServed && (
+          <Chip
+            x={-9.5 * size}
+            text={"Goal: serve a\ndinner that no\none ordered"}
+            hue="blue"
+            size={size}
+          />
+        )}
         {isServed && (
           <At x={-9.5 * size}>
             <Button label="Start over" width={7 * size} height={40} onPress={() => setTurns([])}>

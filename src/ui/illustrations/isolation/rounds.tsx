@@ -111,6 +111,15 @@ function Picture({ width, height }: PictureProps<null>) {
         />
       </At>
       {isWon && <Emblem name="party-popper" x={0.72 * width} y={0.18 * height} size={2.6 * size} />}
+      {!isWon && width > 500 && (
+        <Chip
+          x={0.73 * width}
+          y={0.13 * height}
+          text={"Goal: Bob misses Kim\nand counts Lee twice"}
+          hue="blue"
+          size={size}
+        />
+      )}
       {ROOMS.map((name, room) => (
         <At key={name} x={xOf(room + 0.5)} y={0.26 * height}>
           <Panel x={5 - step / 2} y={0} width={step - 10} height={0.33 * height} hue={HUES[1]} />
@@ -146,7 +155,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <Chip
             x={width / 2}
             y={-0.08 * height}
-            text={`ann moves ${name}: ${ROOMS[from]} → ${ROOMS[to]}`}
+            text={`ann moves ${name}: ${ROOMS[from]} → ${ROOMS[to]}, ${commits[i] === 0 ? "before read 1" : `after read ${commits[i]}`}`}
             hue={seen[i]!.length === goal ? "good" : HUES[0]}
             look={seen[i]!.length === goal ? "solid" : "soft"}
             size={size}

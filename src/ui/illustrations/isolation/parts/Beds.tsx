@@ -258,7 +258,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
           )}
         </At>
         {isHungry && step > 70 && (
-          <Chip y={0.25 * step} text="hungry!" hue="bad" look="solid" size={13} />
+          <Chip y={0.39 * step} text="hungry!" hue="bad" look="solid" size={13} />
         )}
         {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}
       </At>
