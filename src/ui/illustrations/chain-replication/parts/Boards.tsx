@@ -1,13 +1,20 @@
 /** This file draws the row of departure boards. */
+import type { Board } from "../../../../protocols/chain-replication/airport.ts";
 import { At, Chip, Explained, useEnvironment } from "../../kit/index.ts";
 import { Display, Stopwatch } from "./Display.tsx";
 import { MASTER, type SceneProps } from "./scene.ts";
 
 /** Draws each server as a departure board, with its lease and its status. */
 export function Boards({ scene }: SceneProps) {
-  const { isCut, isForChild } = useEnvironment();
+  const { isCut, isForChild, you } = useEnvironment();
   const { deciding, boards, isCraq, isLab, directions, chain, row, hasStaff, isLarge } = scene;
   const { board, xOf, elapsed, isLeaseEnding, isRoomy } = scene;
+  const hasNotes = isRoomy && !isForChild && deciding === null;
+  /** Returns whether a server still acts as the tail after the master has removed it. */
+  const isOldTail = ({ id, role, isDown }: Board): boolean =>
+    you === null && role === "tail" && !isDown && !chain.includes(id);
+  const leakOf = ({ id }: Board) =>
+    directions.find(({ from, isRight }) => from === id && !isRight)?.gate;
   return boards.map((one, i) => (
     <At key={one.id} x={xOf(one.id)} y={row.top}>
       {!isLab && hasStaff && i > 0 && boards[i - 1]!.id > one.id && chain.at(-1) === one.id && (
@@ -19,25 +26,42 @@ export function Boards({ scene }: SceneProps) {
           size={13}
         />
       )}
-      {isRoomy && !isForChild && deciding === null && !one.isDown && !chain.includes(one.id) && (
+      {hasNotes && !one.isDown && !chain.includes(one.id) && (
         <Chip
           x={isCut(MASTER, one.id) && i < boards.length - 1 ? 70 : 0}
           y={-14}
-          text="not in the chain"
+          text={
+            isOldTail(one) && !one.lease && i === boards.length - 1
+              ? "thinks it’s still the tail"
+              : "not in the chain"
+          }
           hue="warning"
           look="solid"
           size={13}
         />
       )}
+      {hasNotes &&
+        !isCraq &&
+        !isLab &&
+        chain.includes(one.id) &&
+        one.sent.some(({ gate }) => gate === leakOf(one)) && (
+          <Chip
+            y={-14}
+            text={`said ${leakOf(one)}, from its Sent list`}
+            hue="bad"
+            look="solid"
+            size={13}
+          />
+        )}
       <Display
-        board={one}
+        board={isOldTail(one) ? { ...one, isReplaced: true } : one}
         width={board}
         height={row.height}
         // The lab's version numbers are too long to fit.
         isCraq={isCraq && !isLab}
         isCrowded={boards.length > 3}
         isHidden={deciding !== null && deciding !== one.id}
-        leaked={directions.find(({ from, isRight }) => from === one.id && !isRight)?.gate}
+        leaked={leakOf(one)}
       >
         {one.lease && hasStaff && deciding === null && isLeaseEnding(one) && (
           <Explained as="Lease: temporary permission to answer reads">
