@@ -16,6 +16,14 @@ test("the disk rejects the late write", () => {
   });
 });
 
+test("the album remembers that B's first try failed", () => {
+  expect(factsAt<Album>("6-a-witness", 7, "album").campaigns["n2"]).toEqual({
+    epoch: 3,
+    failed: 2,
+    isWon: true,
+  });
+});
+
 test("without tokens, the late write overwrites Bob's", () => {
   expect(factsAt<Album>("7-no-fencing", 4.6, "album")).toMatchObject({
     fence: null,

@@ -207,6 +207,8 @@ export const scenario = lesson({
     "Anyone can write": "No one checks",
     "Does the late write get in?": "Does the late photo get in?",
     "Who can write to the album?": "Who can add photos?",
+    "With fencing, the disk checks each write’s epoch": "Now someone checks the numbers",
+    "A vote isn’t enough: the old primary must be fenced off": "Voting doesn’t stop the old keeper",
     "3 blocks, up to the latest write": "3 pages, up to the newest photo",
     "vote for e2?": "Pick me?",
     "vote for e3?": "Pick me?",

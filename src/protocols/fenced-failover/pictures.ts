@@ -48,6 +48,13 @@ interface Writes {
   readonly erasedAt: Micros;
   /** The number of the block that was written last. With two primaries, it may not be the highest. */
   readonly written: number;
+  /** The epoch that each server is asking for votes in, and its previous try if that one failed. */
+  readonly campaigns: Readonly<
+    Record<
+      NodeId,
+      { readonly epoch: Epoch; readonly failed: Epoch | null; readonly isWon: boolean }
+    >
+  >;
 }
 
 export interface Keeper {
@@ -59,7 +66,7 @@ export interface Keeper {
   readonly votes: readonly NodeId[];
 }
 
-export interface Album extends Pick<Writes, "rejected" | "erased" | "uploads"> {
+export interface Album extends Pick<Writes, "rejected" | "erased" | "uploads" | "campaigns"> {
   readonly keepers: readonly Keeper[];
   /** A few blocks, starting at the index `first`. In the lab, they end at the latest write. */
   readonly blocks: readonly (Snapshot | null)[];
@@ -123,12 +130,22 @@ const albumOf = (id: string, isLab: boolean) =>
       rejectedAt: 0,
       erasedAt: 0,
       written: 0,
+      campaigns: {},
     }),
     on: {
       call: (state, { node, data: { operation } }) => withUpload(state, node, operation, null),
       return: (state, { node, data: { operation, outcome } }) =>
         withUpload(state, node, operation, outcome),
       send: {
+        VoteRequest(state, { epoch }, { node }) {
+          const last = state.campaigns[node];
+          if (last?.epoch === epoch) return state;
+          const failed = last && !last.isWon ? last.epoch : null;
+          return {
+            ...state,
+            campaigns: { ...state.campaigns, [node]: { epoch, failed, isWon: false } },
+          };
+        },
         Write: (state, { epoch, value, client, op }) => ({
           ...state,
           recent: [...state.recent, { photo: formatValue(value), epoch, client, op }].slice(
@@ -145,6 +162,10 @@ const albumOf = (id: string, isLab: boolean) =>
                 rejectedAt: time,
               }
             : state,
+        "won-majority": (state, _, { node }) => ({
+          ...state,
+          campaigns: { ...state.campaigns, [node]: { ...state.campaigns[node]!, isWon: true } },
+        }),
         stored: (state, { block }) => ({ ...state, written: block }),
         overwrote: (state, { whose, lost, block }, { time }) => ({
           ...state,
@@ -156,7 +177,7 @@ const albumOf = (id: string, isLab: boolean) =>
     },
     read: () => [],
     figure(
-      { uploads, rejected, erased, rejectedAt, erasedAt, written },
+      { uploads, rejected, erased, rejectedAt, erasedAt, written, campaigns },
       world,
     ): Illustration<Album> | null {
       const all = servers.all(world);
@@ -172,20 +193,33 @@ const albumOf = (id: string, isLab: boolean) =>
       const { highest = 0 } = nodeSelectors(DISK).one(world).disk as Partial<DiskContext>;
       const isOver = (time: Micros) => isLab && world.time - time > LINGER;
       const isRetried = !isLab && blocks.some((block) => block?.photo === rejected?.photo);
+      const isFenced = ruleOn(world.settings, FENCING);
+      const primaries = keepers.filter(({ role }) => role === "primary");
+      const isVoteIgnored =
+        erased !== null &&
+        primaries.length > 1 &&
+        primaries.some((one) => campaigns[one.id]?.isWon);
       return {
         type: "illustration",
         name: "split-brain/album",
-        title: `Who can write to the album?${isLab ? ` (${BLOCKS} blocks, up to the latest write)` : ""}`,
+        title: isLab
+          ? `Who can write to the album? (${BLOCKS} blocks, up to the latest write)`
+          : isFenced
+            ? "With fencing, the disk checks each write’s epoch"
+            : isVoteIgnored
+              ? "A vote isn’t enough: the old primary must be fenced off"
+              : "Who can write to the album?",
         facts: {
           keepers,
           uploads,
+          campaigns,
           blocks,
           first,
           delay: meanDelay(world, "n1", "disk"),
           isLab,
           erased: isOver(erasedAt) ? null : erased,
           rejected: isRetried || isOver(rejectedAt) ? null : rejected,
-          fence: ruleOn(world.settings, FENCING) ? Math.max(1, highest) : null,
+          fence: isFenced ? Math.max(1, highest) : null,
         },
       };
     },

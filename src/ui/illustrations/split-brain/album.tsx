@@ -464,6 +464,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     ({ id, role }) => role === "primary" && nodeOf(id)?.status === "up",
   );
   const boasts = hasPhones && you === null && !isChallenge && !isForChild && rivals.length > 1;
+  const retry = boasts && vote?.label.startsWith("yes") ? facts.campaigns[vote.to] : undefined;
   const network = (
     <Network
       facts={facts}
@@ -487,6 +488,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isHidden={deciding !== null && deciding !== keeper.id}
             />
           </LabNode>
+          {retry?.failed && vote?.to === keeper.id && (
+            <Chip
+              x={24}
+              y={82}
+              text={`Its e${retry.failed} try failed, so it used e${retry.epoch}`}
+              size={14}
+            />
+          )}
           {hasPhones && !isForChild && deciding === null && keeper.role === "down" && (
             <Explained as="Pulled plug: this server has no power">
               <At x={-84} y={22} rotate={90}>
