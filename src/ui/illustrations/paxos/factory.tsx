@@ -265,10 +265,10 @@ function Picture(props: PictureProps<Factory>) {
             isDown(proposer.id) &&
             batch?.label && (
               <Chip
-                y={person / 2 + 34}
-                text={`printed ${batch.label}\nlabels, and\nthen crashed`}
+                y={person / 2 + 42}
+                text={`This time, she\ngot the replies,\nprinted ${batch.label} labels,\nand then crashed`}
                 hue={hueOf(batch.label)}
-                size={14}
+                size={13}
               />
             )}
           {isWide &&
