@@ -158,14 +158,7 @@ function Delivery({
         />
       )}
       {isChecking && !isForChild && left > 200 && (
-        <Text
-          x={left - 6}
-          y={32}
-          anchor="end"
-          text="(prevLogIndex, prevLogTerm)"
-          size={13}
-          weight={500}
-        />
+        <Chip x={left - 6} y={39} anchor="end" text="prevLogIndex, prevLogTerm" size={13} />
       )}
       {cargo.map((entry, i) => (
         <At key={i} x={xOf(after.index + 1 + i)}>
