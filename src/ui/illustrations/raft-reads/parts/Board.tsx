@@ -229,7 +229,7 @@ export function Board({
           as={Boolean(isDeposed) && "Gray crown: this leader was replaced, but doesn’t know it"}
           forChild={Boolean(isDeposed) && "Gray crown: the old captain"}
         >
-          <At y={-low - 9} rotate={isDeposed ? -14 : 0}>
+          <At y={-low - (isDeposed && isWide ? 14 : 9)} rotate={isDeposed ? -14 : 0}>
             <Crown size={isWide ? 36 : 26} isGray={Boolean(isDeposed)} />
           </At>
         </Explained>
