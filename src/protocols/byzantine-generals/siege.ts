@@ -134,7 +134,13 @@ export const relayedReports = figureMetric("retold", retoldIn);
 
 export const relayedBoards = figureMetric("retold-boards", (world): Illustration<Siege> | null => {
   const picture = retoldIn(world);
-  return picture && { ...picture, name: "byzantine-generals/boards" };
+  return (
+    picture && {
+      ...picture,
+      name: "byzantine-generals/boards",
+      title: `Compare notes, as if ${picture.facts.about} were the commander`,
+    }
+  );
 });
 
 export const boards = figureMetric("boards", (world): Illustration<Siege> | null =>
