@@ -104,7 +104,7 @@ export const scenario = lesson({
   object: { initially: [{ operation: { f: "add", value: storageDisk.value } }] },
   violations: {
     fencing: ["An older holder’s write got in", "An old turn changed the note!"],
-    "lost-update": ["A sale went uncounted (lost update)", "A coin didn’t get counted!"],
+    "lost-update": ["A seat was sold twice (lost update)", "A coin didn’t get counted!"],
     "one-lease": [
       "The service granted overlapping leases",
       "Mom gave out two turns at the same time!",
