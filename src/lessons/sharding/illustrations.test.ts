@@ -95,3 +95,11 @@ test("flying the panda to Lima would touch three shards", () => {
   expect([counters[0]!.list?.city, counters[2]!.list?.city]).toEqual([destination, city]);
   expect(counters[1]!.rows).toContainEqual(expect.objectContaining({ key: "420", city }));
 });
+
+test.each([
+  ["4-no-fence", true],
+  ["4-fence", false],
+])("the title of %s says whether the fence is missing", (run, isBug) => {
+  const { title } = figureOf(play(scenario, `${run}.txt`, 2.4), "handover") as Illustration<Depot>;
+  expect(title.startsWith("Bug: no fence")).toBe(isBug);
+});

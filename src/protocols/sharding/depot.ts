@@ -4,12 +4,13 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  ruleOn,
   type Illustration,
   type NodeId,
   type World,
 } from "#sdk";
 import type { Cache } from "./client.ts";
-import type { Rows } from "./messages.ts";
+import { FENCE, type Rows } from "./messages.ts";
 import { formatRange, rangeAt, slotOf } from "./ranges.ts";
 import { mapIn, shards } from "./selectors.ts";
 import { EMPTY } from "./shard.ts";
@@ -95,8 +96,8 @@ export function countersIn(world: World): Counter[] {
 const routesOf = (map: Cache["cache"]): Route[] =>
   map.slice(0, MAX_LISTED).map((range) => ({ range: formatRange(range), owner: range.owner }));
 
-/** Defines a picture of the counters with these IDs. */
-const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
+/** Defines a picture of the counters with these IDs. `unfenced` is its title when the fence is off. */
+const depotOf = (id: string, title: string, shown: readonly NodeId[], unfenced = title) =>
   defineChecks<typeof logEvents>().defineMetric<
     Omit<Panda, "dinner"> & { readonly storedBy: NodeId | null }
   >({
@@ -131,7 +132,7 @@ const depotOf = (id: string, title: string, shown: readonly NodeId[]) =>
       return {
         type: "illustration",
         name: "sharding/depot",
-        title,
+        title: ruleOn(world.settings, FENCE) ? title : unfenced,
         facts: {
           counters: counters.filter((counter) => shown.includes(counter.id)),
           map: routesOf(mapIn(world)),
@@ -149,10 +150,12 @@ export const depot = depotOf("depot", "Panda 420’s dinner goes wherever the ta
   "s3",
   "s4",
 ]);
-export const handover = depotOf("handover", "Who is in charge of package 420, the panda?", [
-  "s2",
-  "s3",
-]);
+export const handover = depotOf(
+  "handover",
+  "Who is in charge of package 420, the panda?",
+  ["s2", "s3"],
+  "Bug: no fence, so the old owner accepts the write",
+);
 
 export interface Indexes {
   /** The city to which the panda moves, if the picture shows that write instead of a search. */
