@@ -54,9 +54,19 @@ export function placesOf({ facts, width, height }: PictureProps<Table>) {
     !facts.isLab &&
     facts.watched.length === 0 &&
     [...facts.hops, ...facts.carriers].some(({ kind }) => kind === "confirm");
+  const isSuspicion =
+    !facts.isLab &&
+    [...facts.hops, ...facts.carriers].every(({ kind }) => kind === "suspect") &&
+    facts.hops.length > 0;
   /** A path between neighbors curves into the pool. A reply takes a slightly different path than its request. */
   const pathOf = (sender: string, receiver: string, offset = 1): Path => {
-    const [from, to] = [edgeOf(sender, receiver), edgeOf(receiver, sender)];
+    const [from, port] = [edgeOf(sender, receiver), edgeOf(receiver, sender)];
+    // A suspicion's arrow to a neighbor reaches farther, so that its number doesn't hide it.
+    const isNeighbor =
+      isFar(sender) === isFar(receiver) &&
+      Math.abs(seats.indexOf(sender) - seats.indexOf(receiver)) === 1;
+    const to: Point =
+      isSuspicion && isNeighbor ? [port[0] - portOf(receiver, sender), port[1]] : port;
     const across = to[0] - from[0];
     const curve = (0.1 * across + 10 * Math.sign(across)) * (isFar(sender) ? -1 : 1);
     const isSameSide = isFar(sender) === isFar(receiver);

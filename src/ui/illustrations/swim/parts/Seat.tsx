@@ -269,9 +269,7 @@ export function Seat(props: SeatProps) {
           ? "ding!"
           : "time’s up"
         : props.isUnpicked
-          ? isNarrow
-            ? "no ping"
-            : "not pinged"
+          ? "no ping"
           : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
