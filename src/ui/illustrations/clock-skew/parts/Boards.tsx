@@ -27,7 +27,7 @@ interface BoardProps {
 }
 
 /** The room that a number on the top axis needs, under its notch and to each side. */
-const NUMBER = { depth: 24, reach: 19 };
+const NUMBER = { top: 5, depth: 24, reach: 19 };
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
 export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
@@ -65,28 +65,38 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
   /** Returns whether an arrow passes through the number under this point of the top axis. */
   const isCrossed = (x: number) =>
     writes.some((write) => {
-      const [start, tip] = [xOf(write.at / 1e6), tipOf(write)];
-      const end = start + ((tip[0] - start) * NUMBER.depth) / (tip[1] - top);
+      const [dot, tip] = [xOf(write.at / 1e6), tipOf(write)];
+      const xAt = (depth: number) => dot + ((tip[0] - dot) * depth) / (tip[1] - top);
+      const [start, end] = [xAt(NUMBER.top), xAt(NUMBER.depth)];
       return x > Math.min(start, end) - NUMBER.reach && x < Math.max(start, end) + NUMBER.reach;
+    });
+  /** Returns whether a timestamp's label covers the number under this point of the bottom axis. */
+  const isCovered = (x: number) =>
+    writes.some((write) => {
+      const letters = write.stamp.length + (writes.length > 1 && write.wins ? 5 : 0);
+      return Math.abs(x - labelOf(write)) < 0.3 * letters * size + NUMBER.reach + 4;
     });
   const isNumbered =
     span <= (isNarrow ? 7 : 10) && bottom - top > (isNarrow ? 3 : 2) * NUMBER.depth;
   return (
     <>
-      {notches.map(
-        (x, i) =>
-          isNumbered &&
-          !isCrossed(x) && (
+      {isNumbered &&
+        notches.flatMap((x, i) =>
+          // An arrow can hide a number on the top axis, so the bottom axis has numbers too.
+          [
+            ...(isCrossed(x) ? [] : [top + 14]),
+            ...(isNarrow || isCovered(x) ? [] : [bottom + size + drop]),
+          ].map((y) => (
             <Text
-              key={i}
+              key={`${i} ${y}`}
               x={Math.min(x, width - NUMBER.reach)}
-              y={top + 14}
+              y={y}
               text={roundTimes(`${from + i} s`)}
               size={13}
               hue="gray"
             />
-          ),
-      )}
+          )),
+        )}
       {[top, bottom].map((y, i) => (
         <g key={i}>
           <Text
