@@ -11,6 +11,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Room, SmallBookcase } from "./parts/props.tsx";
+import { slowHue } from "./parts/slow-hue.ts";
 
 const FAN_OUTS = [
   [1, ""],
@@ -59,7 +60,7 @@ function Picture({ facts, width, height }: PictureProps<Chances>) {
       <Text x={width / 2} y={0.08 * height} text={ruleOf(facts)} size={size} />
       {FAN_OUTS.map(([fanOut, power], column) => {
         const fast = percentFast(facts, fanOut);
-        const hue = fast < 50 ? "bad" : "good";
+        const hue = slowHue(100 - fast);
         return (
           <At key={fanOut} x={(width * (column + 0.5)) / 3}>
             <Panel

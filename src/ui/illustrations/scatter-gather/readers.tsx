@@ -13,6 +13,7 @@ import {
 } from "../kit/index.ts";
 import { Face } from "./parts/Face.tsx";
 import { Room } from "./parts/props.tsx";
+import { slowHue } from "./parts/slow-hue.ts";
 
 const COLUMNS = 20;
 /** The largest fan-out on the curve. */
@@ -80,7 +81,7 @@ function Picture({ facts, width, height }: PictureProps<Readers>) {
         y={0.085 * height}
         text={summaryOf(facts)}
         size={width > 500 ? 21 : 15}
-        hue={times.length === 0 ? "gray" : slow > 10 ? "bad" : "good"}
+        hue={times.length === 0 ? "gray" : slowHue(slow)}
       />
       {shown.map((time, i) => (
         <At
