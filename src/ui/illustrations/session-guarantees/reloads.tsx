@@ -24,12 +24,13 @@ const PER_ROW = 10;
 const MARGIN = 26;
 
 function Picture({ facts: { servers, reads, missed }, width, height }: PictureProps<Reloads>) {
+  const { dialFor, isForChild } = useEnvironment();
   const isWide = width > 500;
   const n = servers.length;
   const [boothY, ground, row, size] = isWide ? [104, 176, 72, 18] : [72, 126, 48, 13];
   const scale = isWide ? 1.2 : 1;
   // The toy's street has a lot for every server that the learner can add.
-  const lots = useEnvironment().dialFor("set servers")?.stops.at(-1);
+  const lots = dialFor("set servers")?.stops.at(-1);
   const pitch = lots ? (width - MARGIN) / lots : width / n;
   const xOf = (i: number) => pitch * (i + 0.5);
   const sad = Math.round((CROWD * missed) / reads);
@@ -105,6 +106,15 @@ function Picture({ facts: { servers, reads, missed }, width, height }: PicturePr
         width={isWide ? 420 : 260}
         size={isWide ? 22 : size}
       />
+      {!isForChild && (
+        <Text
+          x={width / 2}
+          y={height - (isWide ? 14 : 10)}
+          text={`Each person stands for ${100 / CROWD}% of the reloads.`}
+          size={isWide ? 15 : 13}
+          weight={500}
+        />
+      )}
     </>
   );
 }
