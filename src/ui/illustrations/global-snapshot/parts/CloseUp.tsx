@@ -69,7 +69,8 @@ function CutVerdict({ facts: { audit, diagram }, size }: { facts: Town; size: nu
         y={-0.5 * size}
         text={`${audit.balances.join(" + ")} = ${audit.total}`}
         size={size}
-        hue="purple"
+        hue={isBroken ? "bad" : "purple"}
+        look={isBroken ? "solid" : "soft"}
       />
       <Text
         y={0.5 * size + 11}
