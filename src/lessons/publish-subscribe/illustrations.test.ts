@@ -132,3 +132,12 @@ test("the screen misses only the orders that were published while it was down", 
     facts: { readers: [{ kind: "screen", missed: ["Bob", "Cam"] }, { missed: [] }] },
   });
 });
+
+test.each([
+  ["4-commit-first", "bad"],
+  ["4-crash", "plain"],
+])("in %s, the tone of the coupon count is %s", (run, tone) => {
+  const { world } = play(scenario, `${run}.txt`, 6.2);
+  const values = scenario.metrics.flatMap((metric, i) => metric.read(world.metrics[i], world));
+  expect(values.find(({ id }) => id === "emails")?.tone).toBe(tone);
+});

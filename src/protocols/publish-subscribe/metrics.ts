@@ -55,11 +55,14 @@ export const log = defineMetric<Lags>({
 
 interface Deliveries {
   /** The latest events, each with the time it was appended and the nodes that processed it. */
-  readonly events: readonly (Entry & Readonly<{ at: Micros; by: readonly string[] }>)[];
+  readonly events: readonly (Entry &
+    Readonly<{ partition: number; offset: number; at: Micros; by: readonly string[] }>)[];
   /** The time from append to processing for the last event processed, or null if `events` no longer has it. */
   readonly delay: Micros | null;
   /** How many times the group processed an event, including duplicates. */
   readonly emails: number;
+  /** Whether a member of the group took over a partition past an event that the group never processed. */
+  readonly hasSkipped?: boolean;
   /** When the group last processed an event. */
   readonly processedAt: Micros | null;
   /** When an event was last appended, or processed by anyone. */
@@ -88,6 +91,15 @@ export const processed = defineMetric<Deliveries>({
         events: [...all.events.slice(-200), { ...entry, at: time, by: [] }],
       }),
       notified: credit,
+      assigned(all, { group, partition, offset }, _, world) {
+        const isMailer = (id: string) => world.node(id).spec.config === MAIL;
+        const skips =
+          group === MAIL &&
+          all.events.some(
+            (it) => it.partition === partition && it.offset < offset && !it.by.some(isMailer),
+          );
+        return skips ? { ...all, hasSkipped: true } : all;
+      },
       processed(all, entry, event) {
         const known = all.events.find(({ op }) => op === entry.op);
         const delay = known ? event.time - known.at : null;
@@ -98,8 +110,8 @@ export const processed = defineMetric<Deliveries>({
       },
     },
   },
-  read: ({ delay, emails, processedAt }) => [
-    metricValue("emails", "emails sent", emails),
+  read: ({ delay, emails, hasSkipped, processedAt }) => [
+    metricValue("emails", "emails sent", emails, { tone: hasSkipped ? "bad" : "plain" }),
     durationValue("delay", "delay of the last event", delay, {
       kind: "latency",
       measuredAt: processedAt,
