@@ -65,3 +65,12 @@ test.each([
     since,
   );
 });
+
+test.each([
+  ["3-twice", "bad"],
+  ["3-once", "plain"],
+])("in %s, the tone of the job count is %s", (run, tone) => {
+  const { world } = play(scenario, `${run}.txt`, 8);
+  const values = scenario.metrics.flatMap((metric, i) => metric.read(world.metrics[i], world));
+  expect(values.find(({ id }) => id === "jobs")?.tone).toBe(tone);
+});

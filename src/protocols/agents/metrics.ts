@@ -28,6 +28,8 @@ const managers = nodeSelectors<Manager>(MANAGER);
 export interface Tally extends Work, Readonly<Record<Quality | "jobs" | "lost", number>> {
   /** The job that was counted last, and when. */
   readonly last: { readonly job: number; readonly quality: Quality; readonly at: Micros };
+  /** Whether the job that was counted last had already been done. */
+  readonly isRepeat?: boolean;
 }
 
 const QUALITIES = ["right", "wrong", "failed"] as const;
@@ -52,15 +54,17 @@ export const tally = defineMetric<Tally | null>({
   start: () => null,
   on: {
     log: {
-      worked: (before, { job, quality, ...work }, { time }) =>
-        counted(before, work, { job, quality, at: time }),
+      worked: (before, { job, quality, ...work }, { time }) => ({
+        ...counted(before, work, { job, quality, at: time }),
+        isRepeat: before?.last.job === job,
+      }),
     },
     return(before, { time, data: { op: job, data } }, { settings }) {
       if (data?.["reason"] !== "failed" && data?.["reason"] !== "task not found") return before;
       const last = { job, quality: "failed", at: time } as const;
       if (before?.last.job !== job) {
         const count = counted(before, workOf(settings.parameters), last);
-        return { ...count, lost: count.lost + 1 };
+        return { ...count, lost: count.lost + 1, isRepeat: false };
       }
       const { quality } = before.last;
       if (quality === "failed") return before;
@@ -78,7 +82,7 @@ export const tally = defineMetric<Tally | null>({
   // The longest job, with the pause before it, takes a little less than this.
   staleAfter: 10 * SECOND,
   read: (count) => [
-    metricValue("jobs", "jobs", count?.jobs ?? 0),
+    metricValue("jobs", "jobs", count?.jobs ?? 0, { tone: count?.isRepeat ? "bad" : "plain" }),
     metricValue("right", "right", count && Math.round((100 * count.right) / count.jobs), {
       unit: "%",
     }),
