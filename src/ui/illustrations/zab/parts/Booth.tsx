@@ -308,7 +308,13 @@ export function Booth(props: BoothProps) {
         rx={4}
         strokeWidth={2}
         style={{
-          fill: hasSkipped ? tint("bad", 0.3) : showsSource ? SCENERY.sun : SCENERY.wood,
+          fill: hasSkipped
+            ? tint("bad", 0.3)
+            : isDown
+              ? SCENERY.stone
+              : showsSource
+                ? SCENERY.sun
+                : SCENERY.wood,
           stroke: EDGE,
         }}
       />
