@@ -8,6 +8,7 @@ import {
   FAINT,
   SURFACE,
   Text,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -20,21 +21,32 @@ const CLUSTERS = [1, 3, 4, 9, 19, 49, 99];
 const KEYS = Array.from({ length: 100 }, (_, i) => i);
 
 /** Draws a key that moves with the ring's badge for that, and one that stays as a quiet dot. */
-function Key({ size, moves }: { readonly size: number; readonly moves: boolean }) {
+function Key({
+  size,
+  moves,
+  isWasted,
+}: {
+  readonly size: number;
+  readonly moves: boolean;
+  readonly isWasted: boolean;
+}) {
   if (!moves) return <circle r={0.25 * size} style={{ fill: SURFACE, stroke: FAINT }} />;
   // The badge is drawn at the corner of a larger plate.
   const plate = 1.75 * size;
   return (
     <At x={-0.32 * plate} y={-0.32 * plate}>
-      <Moved size={plate} />
+      <Moved size={plate} isWasted={isWasted} />
     </At>
   );
 }
 
 function Picture({ width, height }: PictureProps<null>) {
   const [servers, setServers] = useState(9);
+  const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [font, pitch] = isWide ? [20, 24] : [13, 16];
+  // Only the new server's fair share of the keys has to move.
+  const needed = KEYS.length / (servers + 1);
   const ways = [
     { name: "Hash mod N", shares: servers },
     { name: "Hash ring", shares: 1 },
@@ -59,9 +71,18 @@ function Picture({ width, height }: PictureProps<null>) {
               )}
             </At>
             <Text x={isWide ? 0 : pitch} text={name} size={1.2 * font} />
+            {moved > needed && !isForChild && (
+              <Text
+                x={isWide ? 0 : pitch}
+                y={-1.4 * font}
+                text="Red: needless moves"
+                hue="bad"
+                size={isWide ? 16 : 13}
+              />
+            )}
             {KEYS.map((i) => (
               <At key={i} x={pitch * ((i % 10) - 4.5)} y={pitch * (10.7 - Math.floor(i / 10))}>
-                <Key size={pitch} moves={i < moved} />
+                <Key size={pitch} moves={i < moved} isWasted={i >= needed} />
               </At>
             ))}
             <Chip
