@@ -215,6 +215,14 @@ function Picture(picture: PictureProps<Banks>) {
   const stall = isPlanning ? dialFor("set stall") : null;
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   const honest = banks.filter(({ isLiar }) => !isLiar);
+  // Once it arrives, a liar's reply is marked if it names a city where no honest bank has the gold.
+  const isLie = ({ from, to, fate, value }: Traveler): boolean =>
+    !isLab &&
+    !isChallenge &&
+    fate === "arrived" &&
+    clients.includes(to) &&
+    value === "Atlantis" &&
+    honest.every(({ id, gold }) => id !== from && gold !== value);
   // While the picture features the proposals, it says what the banks with a certificate are waiting for.
   const waiting =
     facts.phase === "pre-prepare" && detail === "views" && honest.every(({ gold }) => gold === null)
@@ -384,6 +392,7 @@ function Picture(picture: PictureProps<Banks>) {
             to={doors.get(message.to)!}
             hasLabel={hasLabel(message)}
             isRefused={isRefused(message)}
+            isLie={isLie(message)}
             fraction={fractionOf(message)}
             bend={bendOf(message.from, message.to)}
           />

@@ -28,6 +28,7 @@ export function Letter({
   to,
   hasLabel,
   isRefused,
+  isLie,
   fraction,
   bend,
   width,
@@ -38,6 +39,7 @@ export function Letter({
   readonly to: Point;
   readonly hasLabel: boolean;
   readonly isRefused: boolean;
+  readonly isLie: boolean;
   /** How far along its arrow the letter is. */
   readonly fraction: number;
   readonly bend: number;
@@ -61,6 +63,7 @@ export function Letter({
         ) : (
           <Envelope hue={hue} size={24} />
         )}
+        {isLie && hasLabel && <Chip y={24} text="a lie" hue="bad" size={13} />}
         {isRefused && (
           <Explained
             as="Mismatch: this message doesn’t count"
