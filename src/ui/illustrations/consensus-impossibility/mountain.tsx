@@ -263,6 +263,8 @@ function Picture(given: PictureProps<Mountain>) {
     if (nodeOf(id)?.status !== "up") return "asleep";
     if (step === "decided") return hasGoneWrong(facts) ? "sad" : hasCrash ? "waiting" : "happy";
     if (!isLab && awaitedBy(hiker, facts) && round < LONG) return "waiting";
+    // Another round means that the last one failed to decide.
+    if (hasStage && facts.isHostile && round > 1 && round < LONG) return "waiting";
     return (round >= LONG && !isMatch) || isSnowedIn ? "worried" : "neutral";
   };
   return (
