@@ -90,9 +90,9 @@ function Picture({ width, height }: PictureProps<null>) {
       )}
       {!isOver && (
         <Panel
-          x={xOf(from) - 0.06 * pitch}
+          x={xOf(from)}
           y={0.275 * height}
-          width={(cut - from + 0.08) * pitch}
+          width={(cut - from) * pitch}
           height={0.325 * height}
           hue="blue"
         />
@@ -109,7 +109,7 @@ function Picture({ width, height }: PictureProps<null>) {
           >
             <Person
               look={look}
-              size={1.25 * pitch}
+              size={1.08 * pitch}
               mood={isSuspect && to - from > 1 ? "neutral" : "happy"}
             />
           </At>
