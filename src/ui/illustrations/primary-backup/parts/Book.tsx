@@ -46,7 +46,7 @@ export function coverOf({ id, report, isDown }: Album, messages: readonly Travel
   );
   if (isDown) return "no answer";
   if (!report || isFar) return "?";
-  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nends in e${report.synced}`;
+  return `${report.length} ${report.length === 1 ? "write" : "writes"}\nsynced in e${report.synced}`;
 }
 
 interface BookProps {
@@ -245,23 +245,19 @@ export function Book({
                 )}
               </>
             )}
-            {photos[i] &&
-              i === photos.length - 1 &&
-              epochs === "photos" &&
-              !isDown &&
-              isRoomy &&
-              !isForChild && (
-                <Explained as="Last synced: the newest epoch whose primary wrote to this log">
-                  <Chip
-                    y={top + 3}
-                    text={`${width > 200 ? "synced: epoch " : "e"}${album.synced}`}
-                    hue={hueOf(album.synced)}
-                    size={13}
-                  />
-                </Explained>
-              )}
           </At>
         ))}
+      {isOpen && photos.length > 0 && epochs === "photos" && !isDown && isRoomy && !isForChild && (
+        <Explained as="Last synced: the newest epoch whose primary wrote to this log">
+          <Chip
+            x={(width + spine) / 2}
+            y={top - (width > 200 ? 7 : 2)}
+            text={`synced in ${width > 200 ? "epoch " : "e"}${album.synced}`}
+            hue={hueOf(album.synced)}
+            size={13}
+          />
+        </Explained>
+      )}
       {album.isSealed && cover !== "?" && (
         <>
           <path
