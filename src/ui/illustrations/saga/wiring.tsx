@@ -21,8 +21,8 @@ import { Booking } from "./parts/Bookings.tsx";
 import { PARTIES, reactionTo, rippleOf, type Service, type Wiring } from "./parts/ripple.ts";
 import { Land } from "./parts/Scenery.tsx";
 
-/** Each row holds one service's event. Events that haven't happened keep this order, which doesn't give away the solution. */
-const ROWS: readonly Service[] = ["car", "flight", "hotel"];
+/** Each row holds one service's event. The rows stay in place, and numbers give the order in which the events happen. */
+const ROWS: readonly Service[] = ["car", "hotel", "flight"];
 const EVENTS = { flight: "Flight canceled", hotel: "Hotel canceled", car: "Car refused" };
 const NAMES = ["Alice", "Flight", "Hotel", "Car"];
 
@@ -35,8 +35,6 @@ function Picture({ width, height }: PictureProps<null>) {
   const ground = 0.44 * height;
   const xOf = (place: number) => (place + 0.5) * column;
   const yOf = (row: number) => height * (0.65 + 0.145 * row);
-  // Time runs down the page, so the events that happen come first, in order.
-  const order = [...new Set([...chain.filter((id) => id !== "c1"), ...ROWS])];
   const dialOf = (id: Service) =>
     createDial(
       `Who hears “${EVENTS[id]}”`,
@@ -85,12 +83,12 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={isSolved ? "good" : "bad"}
         size={size}
       />
-      {ROWS.map((id) => {
+      {ROWS.map((id, row) => {
         const [from, to] = [PARTIES.indexOf(id), PARTIES.indexOf(wiring[id])];
         const turn = chain.indexOf(id);
         const hue = turn < 0 ? "gray" : "blue";
         return (
-          <At key={id} y={yOf(order.indexOf(id))}>
+          <At key={id} y={yOf(row)}>
             {from !== to && (
               <Arrow
                 from={[xOf(from), 0]}
