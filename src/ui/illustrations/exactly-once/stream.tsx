@@ -100,11 +100,12 @@ const isSpammed = ({ emails }: Adder): boolean => emails.some((count) => count >
 
 function robotSays(adder: Adder, isAtomic: boolean): string {
   const amount = PAYMENTS[adder.offset];
-  if (isFinished(adder)) return "All done!";
+  const isCaught = isAtomic && isSpammed(adder);
+  if (isFinished(adder))
+    return isCaught ? "Right total, but email\nisn’t in my transaction." : "All done!";
   if (adder.hasJustCrashed) return `Where was I? The\noffset says ${amount} is next.`;
+  if (isCaught) return "You got me! Email isn’t\nin my transaction.";
   if (!adder.isHalfway) return `The ${amount} is next.`;
-  if (isAtomic && adder.emails[adder.offset]! > 1)
-    return "You got me! Email isn’t\nin my transaction.";
   return isAtomic
     ? `I emailed Carol, but\nthe ${amount} isn’t saved yet.`
     : `I saved the total,\nbut not the offset.`;
@@ -140,7 +141,7 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
           <Inbox emails={adder.emails} font={font} />
         </At>
       )}
-      <Cheer when={!isAtomic && isDone && adder.total === TARGET} />
+      <Cheer when={isAtomic ? isSpammed(adder) : isDone && adder.total === TARGET} />
       <At x={0.24 * width} y={floor - figure / 2 - 4}>
         <Emblem name="robot" size={figure} />
         {adder.hasJustCrashed && <Emblem name="collision" x={-0.8 * figure} size={0.8 * figure} />}

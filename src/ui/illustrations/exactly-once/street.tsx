@@ -128,7 +128,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
       : shown.toSorted((a, b) => endOf(a) - endOf(b));
   const area = { x: left - 4, y: 4 - band / 2, width: right - left + 8, height: band - 8 };
   // The lab's dot moves to the right, away from the labels.
-  const inset = isLab && width > 500 ? 90 : 0;
+  const shift = isLab && width > 500 ? 45 : 0;
   const isBroken =
     (isCut(customer.id, bank.id) || (isLab && isCut(bank.id, customer.id))) && !viewer;
   return (
@@ -156,8 +156,7 @@ function Row({ customer, band, facts, width, time, messages, deciding }: RowProp
       <Clickable
         subject={{ type: "link", from: customer.id, to: bank.id }}
         {...area}
-        x={area.x + inset}
-        width={area.width - inset}
+        handleAt={[(left + right) / 2 + shift, 0]}
       />
       <g pointerEvents="none">
         {shown.length === 0 && (

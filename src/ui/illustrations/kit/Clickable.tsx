@@ -14,6 +14,8 @@ interface ClickableProps {
   readonly height: number;
   /** Where a menu opens, if it would cover something important at the area's center. */
   readonly menuAt?: Point | undefined;
+  /** Where the handle goes, if it would cover something important at the area's center. */
+  readonly handleAt?: Point | undefined;
   readonly children?: ReactNode;
 }
 
@@ -32,7 +34,7 @@ function anchorOf({ currentTarget }: SyntheticEvent, point: Point | undefined) {
  * Makes an area a button, with a blue outline, for as long as the learner can do something with its subject. The area
  * also glows while the opening card points out its node.
  */
-export function Clickable({ subject, menuAt, children, ...area }: ClickableProps) {
+export function Clickable({ subject, menuAt, handleAt, children, ...area }: ClickableProps) {
   const { actionOn, isIntroduced } = useEnvironment();
   const action = actionOn(subject);
   const button = action && {
@@ -60,7 +62,7 @@ export function Clickable({ subject, menuAt, children, ...area }: ClickableProps
       action.run(anchorOf(event, menuAt));
     },
   };
-  const [x, y] = [area.x + area.width / 2, area.y + area.height / 2];
+  const [x, y] = handleAt ?? [area.x + area.width / 2, area.y + area.height / 2];
   return (
     <g data-subject={Object.values(subject).join(" ")} data-center={`${x} ${y}`} {...button}>
       {subject.type === "node" && isIntroduced(subject.id) && (
