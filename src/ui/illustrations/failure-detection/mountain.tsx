@@ -80,10 +80,17 @@ function placesOf({ facts, width, height }: Props) {
   };
 }
 
+/** Returns whether a false alarm spoils the rescue. A role-play or the final challenge can be won in spite of one. */
+function useHasCriedWolf({ facts }: Props): boolean {
+  const { you, isChallenge } = useEnvironment();
+  return facts.bill > 0 && you === null && !isChallenge;
+}
+
 /** Returns what Bo says to himself, which Amy can't hear. */
-function remarkOf(props: Props): string | null {
+function remarkOf(props: Props, hasCriedWolf: boolean): string | null {
   const { status, suspects, wait, isShocked } = stateOf(props);
   if (status === "crashed") {
+    if (suspects && hasCriedWolf) return "You cried wolf!";
     if (wait > LONG_WAIT) return suspects ? "What kept you?" : "Hello? Anyone?";
     return suspects ? "My hero!" : "Ouch.";
   }
@@ -98,6 +105,7 @@ function Bo(props: Props) {
   const { isForChild } = useEnvironment();
   const { status, suspects, wait, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
+  const hasCriedWolf = useHasCriedWolf(props);
   const hasDaydream = status === "paused" && isForChild && !isStrip;
   const hasFallen = status === "crashed" && !isForChild;
   const onHisFeet = suspects && !isForChild ? "neutral" : "happy";
@@ -106,10 +114,11 @@ function Bo(props: Props) {
       ? onHisFeet
       : isForChild
         ? "asleep"
-        : suspects && wait <= LONG_WAIT
+        : suspects && wait <= LONG_WAIT && !hasCriedWolf
           ? "happy"
           : "sad";
-  const remark = props.width > 500 && !isStrip && !isBlind && !isForChild && remarkOf(props);
+  const remark =
+    props.width > 500 && !isStrip && !isBlind && !isForChild && remarkOf(props, hasCriedWolf);
   const problem = status === "crashed" ? "crashed" : "paused";
   return (
     <At x={margin} y={y}>
@@ -279,6 +288,7 @@ function Rescue(props: Props) {
   const { isForChild } = useEnvironment();
   const { status, suspects, wait, isBlind } = stateOf(props);
   const { size, margin, y, font, isStrip } = placesOf(props);
+  const hasCriedWolf = useHasCriedWolf(props);
   if (!suspects) return null;
   const isRight = status === "crashed";
   const verdict = isRight ? "good" : "bad";
@@ -314,7 +324,7 @@ function Rescue(props: Props) {
         <Text
           y={0.34 * size + (isStrip ? 12 : 16)}
           text={!isRight ? "False alarm!" : isForChild ? "Good guess!" : rescue}
-          hue={isRight && wait > LONG_WAIT && !isForChild ? "ink" : verdict}
+          hue={isRight && (wait > LONG_WAIT || hasCriedWolf) && !isForChild ? "ink" : verdict}
           size={1.15 * font}
           weight={800}
         />

@@ -28,8 +28,8 @@ function verdictOn({ rows }: Notebook, copied: readonly string[]): { text: strin
       hue: "bad",
       text:
         wrong.heard < wrong.had
-          ? `${wrong.id}’s count went backward! That’s old news.`
-          : `The same count isn’t a new sign of life from ${wrong.id}.`,
+          ? `${wrong.id}’s count went backward! That’s old news.\nDrag it back up to n3.`
+          : `The same count isn’t a new sign of life from ${wrong.id}.\nDrag it back up to n3.`,
     };
   return copied.length > 0
     ? { hue: "good", text: "Right! Only a higher count is a new heartbeat." }
