@@ -29,7 +29,7 @@ import {
 } from "./participant-state.ts";
 
 /** The values that color a transaction's stages. Consecutive integers always get different colors. */
-export const INKS = { abort: "0", preCommit: "1", undecided: "2", preAbort: "4", commit: "5" };
+export const INKS = { abort: "0", preCommit: "1", undecided: "2", preAbort: "3", commit: "5" };
 
 export const messages: MessageStyles<CommitMessage> = {
   VoteReq: style("square", "leader", "prepare"),

@@ -17,11 +17,18 @@ import {
 import { Storefront } from "../two-phase-commit/parts/Storefront.tsx";
 import { Backdrop } from "../two-phase-commit/parts/Vignette.tsx";
 import { Grandma } from "./parts/Grandma.tsx";
-import { isSplit, statesAfter, statesBefore, type Sabotage } from "./parts/hasty-abort.ts";
+import {
+  isDelivered,
+  isSplit,
+  STATES_BEFORE,
+  statesAfter,
+  type Sabotage,
+} from "./parts/hasty-abort.ts";
 
 const SHOPS = ["Hall", "Bakery", "Band"];
 /** The shops' places, as fractions of the picture's width. */
 const COLUMNS = [0.16, 0.53, 0.84];
+const NO_SABOTAGE: Sabotage = { isDropped: false, crashed: null };
 
 function shopOf(index: number, state: Shop["state"], isDown: boolean): Shop {
   const isLocked = state === "uncertain" || state === "committable";
@@ -30,14 +37,15 @@ function shopOf(index: number, state: Shop["state"], isDown: boolean): Shop {
 }
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [sabotage, setSabotage] = useState<Sabotage>({ isDropped: false, crashed: null });
+  const [sabotage, setSabotage] = useState(NO_SABOTAGE);
   const [isHealed, setHealed] = useState(false);
   const { isDropped, crashed } = sabotage;
   const change = (next: Partial<Sabotage>) => {
     setSabotage({ ...sabotage, ...next });
     setHealed(false);
   };
-  const states = isHealed ? statesAfter(sabotage) : statesBefore(sabotage);
+  const states = isHealed ? statesAfter(sabotage) : STATES_BEFORE;
+  const isLost = isHealed ? !isDelivered(sabotage) : isDropped;
   const isSolved = isSplit(states);
   const [size, shopWidth, shopHeight] = width > 500 ? [19, 180, 160] : [13, 102, 104];
   const [ground, road] = [0.62 * height, 0.8 * height];
@@ -107,8 +115,8 @@ function Picture({ width, height }: PictureProps<null>) {
         to={[xOf(2) + size, road]}
         hue="blue"
         width={4}
-        isLost={isDropped}
-        progress={isDropped ? 0.88 : 1}
+        isLost={isLost}
+        progress={isHealed && !isLost ? 1 : 0.8}
       />
       <Pressable label={drop} onPress={() => change({ isDropped: !isDropped })}>
         <rect
@@ -128,7 +136,12 @@ function Picture({ width, height }: PictureProps<null>) {
         />
       </Pressable>
       <At x={width / 2} y={height - 25}>
-        <Button label={action} width={12 * size} height={36} onPress={() => setHealed(!isHealed)}>
+        <Button
+          label={action}
+          width={12 * size}
+          height={36}
+          onPress={() => (isHealed ? change(NO_SABOTAGE) : setHealed(true))}
+        >
           <Text text={action} size={size} weight={800} />
         </Button>
       </At>

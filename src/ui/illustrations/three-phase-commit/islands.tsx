@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   Crown,
+  Explained,
   Link,
   SCENERY,
   Scenery,
@@ -72,20 +73,22 @@ function Picture({ facts: { shops, attempts }, width, height, messages }: Pictur
           />
           {isBackup && <Crown x={-0.09 * width} y={0.25 * height} size={26 * zoom} />}
           {isBackup && (
-            <Chip
-              x={-0.09 * width + 16 * zoom}
-              y={0.235 * height}
-              anchor="start"
-              text={`${width > 500 ? "attempt " : ""}#${attempts[i]}`}
-              hue="orange"
-              size={width > 500 ? 16 : 13}
-            />
+            <Explained as="Attempt: the three shops count by threes so that they never tie (hall 3, 6, 9; bakery 4, 7, 10)">
+              <Chip
+                x={-0.09 * width + 16 * zoom}
+                y={0.235 * height}
+                anchor="start"
+                text={`${width > 500 ? "attempt " : ""}#${attempts[i]}`}
+                hue="orange"
+                size={width > 500 ? 16 : 13}
+              />
+            </Explained>
           )}
           <Text y={0.655 * height} text={headingOf(state)} size={size} />
           <Chip
             y={0.73 * height}
             text={record ?? "empty"}
-            hue={state === "abortable" ? "blue" : hueOfWord(state)}
+            hue={hueOfWord(state)}
             look="solid"
             size={size}
           />

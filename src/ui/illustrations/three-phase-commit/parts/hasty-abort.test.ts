@@ -17,3 +17,11 @@ test("a crashed shop keeps its state", () => {
     "aborted",
   ]);
 });
+
+test("a crashed band never gets the abort", () => {
+  expect(statesAfter({ isDropped: false, crashed: 2 })).toEqual([
+    "aborted",
+    "aborted",
+    "uncertain",
+  ]);
+});

@@ -8,15 +8,15 @@ export interface Sabotage {
   readonly crashed: number | null;
 }
 
-export const statesBefore = ({ isDropped }: Sabotage): readonly State[] => [
-  "committable",
-  "aborted",
-  isDropped ? "uncertain" : "aborted",
-];
+/** The states while the “abort” is still in flight. */
+export const STATES_BEFORE: readonly State[] = ["committable", "aborted", "uncertain"];
+
+export const isDelivered = ({ isDropped, crashed }: Sabotage): boolean =>
+  !isDropped && crashed !== 2;
 
 /** Heals the partition. The running shops are a majority, and they follow the termination rules. */
 export function statesAfter(sabotage: Sabotage): readonly State[] {
-  const states = statesBefore(sabotage);
+  const states = isDelivered(sabotage) ? STATES_BEFORE.with(2, "aborted") : STATES_BEFORE;
   const heard = states.filter((_, i) => i !== sabotage.crashed);
   const decision =
     !heard.includes("aborted") && heard.includes("committable") ? "committed" : "aborted";

@@ -17,8 +17,8 @@ const HUES: Readonly<Record<string, Hue>> = {
   committable: "purple",
   "pre-commit": "purple",
   "got it": "purple",
-  abortable: "indigo",
-  "pre-abort": "indigo",
+  abortable: "cyan",
+  "pre-abort": "cyan",
 };
 
 /** Returns the color of a state, a vote, or a log record. */

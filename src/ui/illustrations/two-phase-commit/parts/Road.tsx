@@ -14,7 +14,7 @@ const SIGHS = ["Still waiting…", "Still preheating…", "Still tuning…"];
 export function Road(props: PictureProps<Street>) {
   const { shops, log, isDown, hasPeers, needsMajority, isCareless, crashed } = props.facts;
   const { columns, top, shopHeight, isNarrow } = layoutOf(props.width, props.height);
-  const { isForChild, nodeOf, actionOn, isCutEitherWay } = useEnvironment();
+  const { isForChild, isChallenge, nodeOf, actionOn, isCutEitherWay } = useEnvironment();
   const isSplit = useBorder(props) !== null;
   const visitor = nodeOf("c2");
   if (visitor?.outcomes || visitor?.waitingSince || (isSplit && needsMajority)) return null;
@@ -24,7 +24,19 @@ export function Road(props: PictureProps<Street>) {
       Boolean(actionOn({ type: "link", from, to })) ||
       props.messages.some((message) => message.from === from && message.to === to));
   const hasWires = hasPeers && shops.some((a) => shops.some((b) => isWired(a.id, b.id)));
-  if (shops.some(({ isMissing }) => isMissing) || shops.every(({ state }) => state === "committed"))
+  const isByTheBook = !isCareless && !crashed?.length;
+  const isBooked = shops.every(({ state }) => state === "committed");
+  // A third phase begins with the commit, so the guests would hide its sign almost immediately.
+  const isThirdPhase =
+    props.facts.hasPreCommit &&
+    isByTheBook &&
+    !isDown &&
+    log.includes("commit") &&
+    !hasWires &&
+    !isSplit &&
+    !isForChild &&
+    !isChallenge;
+  if (shops.some(({ isMissing }) => isMissing) || (isBooked && !isThirdPhase))
     return <Guests {...props} isAside={hasWires || (isSplit && isNarrow)} />;
   if (hasWires || isSplit) return null;
   const refuser = shops.findIndex(({ id }) =>
@@ -43,7 +55,6 @@ export function Road(props: PictureProps<Street>) {
         size={isNarrow ? 14 : 22}
       />
     );
-  const isByTheBook = !isCareless && !crashed?.length;
   if (!isDown) return !isForChild && isByTheBook && log.length > 0 && <PhaseSigns {...props} />;
   const isAsking = props.messages.some(
     ({ label, fate }) => label === "decision?" && fate === "flying",
