@@ -61,8 +61,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const send = { label: "Send", next: { waits, sent: sent + 1 } };
   const wait =
     waits < WAITS ? [{ label: `Wait ${INTERVAL} s`, next: { sent, waits: waits + 1 } }] : [];
-  const moves =
-    mistake !== null || isWon ? [{ label: "Start over", next: START }] : [send, ...wait];
+  const isOver = mistake !== null || isWon;
+  const moves = isOver ? [{ label: "Start over", next: START }] : [send, ...wait];
   return (
     <>
       <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
@@ -92,11 +92,11 @@ function Picture({ width, height }: PictureProps<null>) {
             <Emblem name="admission-tickets" size={40} />
           </At>
         ))}
-        <Text x={-56} y={28} text={`b = ${SIZE} saved`} size={13} />
-        <Text x={100} y={28} text={`r · t = ${WAITS} earned`} size={13} />
+        <Text x={-56} y={28} text={`${isWon ? "b = " : ""}${SIZE} saved`} size={13} />
+        <Text x={100} y={28} text={`${isWon ? "r · t = " : ""}${WAITS} earned`} size={13} />
       </At>
       {moves.map(({ label, next }, i) => (
-        <At key={i} x={width / 2 + 150 * (i - (moves.length - 1) / 2)} y={272}>
+        <At key={i} x={width / 2 + (isOver ? 0 : 150 * (i - 0.5))} y={272}>
           <Button label={label} width={138} height={40} onPress={() => setGame(next)}>
             <Text text={label} size={16} />
           </Button>
