@@ -16,7 +16,7 @@ import { commandHue } from "./parts/hues.ts";
 import { describeLogs } from "./parts/logs.ts";
 import { CarryOn } from "./parts/Luggage.tsx";
 import { Requests } from "./parts/Requests.tsx";
-import { Road, Traffic, type Route } from "./parts/Road.tsx";
+import { Road, Scissors, Traffic, type Route } from "./parts/Road.tsx";
 import { phase1Of, StatusBoard } from "./parts/StatusBoard.tsx";
 import { Terminal } from "./parts/Terminal.tsx";
 
@@ -115,6 +115,9 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Tarmac>)
       </At>
       {roads.map((one, i) => (
         <Traffic key={i} {...one} isWide={isWide} messages={messages} />
+      ))}
+      {roads.map((one, i) => (
+        <Scissors key={i} {...one} />
       ))}
     </>
   );

@@ -17,7 +17,16 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { isOver, isWon, newsOf, PASSENGERS, send, START, TRIPS } from "./parts/boarding.ts";
+import {
+  adoptedWith,
+  isOver,
+  isWon,
+  newsOf,
+  PASSENGERS,
+  send,
+  START,
+  TRIPS,
+} from "./parts/boarding.ts";
 import { commandHue } from "./parts/hues.ts";
 import { CarryOn } from "./parts/Luggage.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
@@ -30,8 +39,15 @@ const PER_ROAD = TRIPS / 2;
 /** The shirt color of the passenger who appears only here. */
 const HUES: Readonly<Record<string, Hue>> = { Cy: "green" };
 
+interface TripProps {
+  readonly name: string | null;
+  /** The passenger whose booking rides along, because a new leader is proposing it again. */
+  readonly adopted: string | null;
+  readonly isLost: boolean;
+}
+
 /** Draws a phase 2 trip with a passenger's booking, or an empty phase 1 trip. */
-function Trip({ name, isLost }: { readonly name: string | null; readonly isLost: boolean }) {
+function Trip({ name, adopted, isLost }: TripProps) {
   const hue = name === null ? "orange" : (HUES[name] ?? commandHue(name));
   return (
     <At x={-7}>
@@ -41,9 +57,13 @@ function Trip({ name, isLost }: { readonly name: string | null; readonly isLost:
         <Bubble y={-30} text="May I?" hue={hue} size={13} />
       ) : (
         <>
-          <At x={-20} y={-35}>
-            <CarryOn hue={hue} />
-          </At>
+          {adopted ? (
+            <Person id={adopted} mood="happy" x={-20} y={-45} size={34} />
+          ) : (
+            <At x={-20} y={-35}>
+              <CarryOn hue={hue} />
+            </At>
+          )}
           <Person id={name} mood={isLost ? "sad" : "happy"} x={11} y={-45} size={34} />
         </>
       )}
@@ -58,6 +78,9 @@ function Picture({ width, height }: PictureProps<null>) {
   const [size, sky, pitch, top] = isWide ? [18, 116, 98, 178] : [13, 76, 76, 118];
   const isLost = isOver(boarding) && !isWon(boarding);
   const desk = (top + 2 * pitch + height) / 2;
+  const next = PASSENGERS[seated.length];
+  const adopted = adoptedWith(boarding, next);
+  const cargo = adopted ? `${adopted} + ${next}` : `book ${next}`;
   const face = isWide ? 74 : 40;
   return (
     <g>
@@ -103,7 +126,11 @@ function Picture({ width, height }: PictureProps<null>) {
           scale={isWide ? 1.35 : 1}
         >
           {i < trips.length ? (
-            <Trip name={trips[i] ?? null} isLost={bumped !== null && trips[i] === bumped} />
+            <Trip
+              name={trips[i] ?? null}
+              adopted={adoptedWith(boarding, trips[i])}
+              isLost={bumped !== null && trips[i] === bumped}
+            />
           ) : (
             <Chip
               y={-30}
@@ -144,10 +171,7 @@ function Picture({ width, height }: PictureProps<null>) {
               height={46}
               onPress={() => setBoarding(send(boarding, phase))}
             >
-              <Text
-                text={phase === 1 ? "Phase 1: ask" : `Phase 2: book ${PASSENGERS[seated.length]}`}
-                size={size}
-              />
+              <Text text={phase === 1 ? "Phase 1: ask" : `Phase 2: ${cargo}`} size={size} />
             </Button>
           </At>
         ))

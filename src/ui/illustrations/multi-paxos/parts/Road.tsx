@@ -31,9 +31,6 @@ interface RoadProps {
 export function Road({ a, b, route, isWide }: RoadProps) {
   const { isForChild, isCutEitherWay } = useEnvironment();
   const isCut = isCutEitherWay(a.id, b.id);
-  const [x, y] = along(route[1], route[2], 0.5);
-  // The link's icon sits below the wheels, so that a truck never hides it.
-  const icon: Point = [x, y + (isForChild ? 6 : 10)];
   return (
     <>
       {!isForChild && (
@@ -53,9 +50,16 @@ export function Road({ a, b, route, isWide }: RoadProps) {
           stroke: isCut ? color("bad") : isForChild ? color("brown") : SURFACE,
         }}
       />
-      <Link a={a.id} b={b.id} from={icon} to={icon} isBare />
     </>
   );
+}
+
+/** Draws the link's icon. It goes on top of the traffic, because a truck on a slope would hide it. */
+export function Scissors({ a, b, route }: Omit<RoadProps, "isWide">) {
+  const { isForChild } = useEnvironment();
+  const [x, y] = along(route[1], route[2], 0.5);
+  const icon: Point = [x, y + (isForChild ? 6 : 10)];
+  return <Link a={a.id} b={b.id} from={icon} to={icon} isBare />;
 }
 
 /** Draws the oldest message in flight on a road. An idle road shows its latest loss or round trip, unless that was only a read. */

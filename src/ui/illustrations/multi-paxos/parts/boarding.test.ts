@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { isOver, isWon, newsOf, send, START, type Phase } from "./boarding.ts";
+import { adoptedWith, isOver, isWon, newsOf, send, START, type Phase } from "./boarding.ts";
 
 const after = (...phases: Phase[]) => phases.reduce((state, phase) => send(state, phase), START);
 
@@ -12,6 +12,13 @@ test("a new leader that skips phase 1 overwrites the booking that it missed", ()
   const end = after(2, 2, 2);
   expect(end).toMatchObject({ bumped: "Bob", seated: ["Alice", "Eve"] });
   expect([isOver(end), isWon(end)]).toEqual([true, false]);
+});
+
+test("a new leader proposes the booking that it learned about again", () => {
+  expect(adoptedWith(after(2, 2), "Eve")).toBeNull();
+  expect(adoptedWith(after(2, 2, 1), "Eve")).toBe("Bob");
+  expect(adoptedWith(after(2, 2, 1, 2), "Cy")).toBeNull();
+  expect(newsOf(after(2, 2, 1, 2))).toContain("proposed Bob again");
 });
 
 test("an extra phase 1 leaves a passenger behind", () => {

@@ -43,6 +43,12 @@ export function send(old: Boarding, phase: Phase): Boarding {
   return next.seated.length === CRASH ? { ...next, leader: "B", hasPromises: false } : next;
 }
 
+/** Returns the passenger whose booking the new leader proposes again on the trip that books `name`, if any. */
+export const adoptedWith = (
+  { hasPromises }: Boarding,
+  name: string | null | undefined,
+): string | null => (hasPromises && name === PASSENGERS[CRASH] ? PASSENGERS[CRASH - 1]! : null);
+
 /** Says what the latest trip did. */
 export function newsOf(boarding: Boarding): string {
   const { trips, seated, leader, hasPromises, bumped } = boarding;
@@ -53,9 +59,11 @@ export function newsOf(boarding: Boarding): string {
     return `All aboard in ${TRIPS} round trips!\nPlain Paxos would need ${2 * PASSENGERS.length}.`;
   if (isOver(boarding)) return "The plane left too soon!\nWhich phase 1 could you have skipped?";
   if (!hasPromises) return `${last} is booked, but B missed it.\nNow A crashes, and B takes over!`;
+  const adopted = adoptedWith(boarding, last);
+  if (adopted) return `B proposed ${adopted} again and booked ${last}.\nWhat does B send next?`;
   if (last) return `${last} is booked.\nWhat does ${leader} send next?`;
   if (trips.length === 1) return "A ran phase 1 and has its promises.\nWhat does it send next?";
   return leader === "B" && trips.at(-2) === seated[CRASH - 1]
-    ? `B learns about ${seated.at(-1)}’s booking,\nand will send it along with the next one.`
+    ? `B learns about ${seated.at(-1)}’s booking,\nso its next phase 2 must propose it again.`
     : `${leader} already had promises for every slot.\nThat trip booked no one.`;
 }
