@@ -8,7 +8,7 @@ interface MergeProps {
   readonly height: number;
 }
 
-/** Lists the shopper's clock after each event that led to her merged list, from the top left corner. */
+/** Lists the shopper's clock after each event that led to her merged list, from the top left corner. Her own entry numbers the events. */
 export function Merge({ events, width, height }: MergeProps) {
   const { isForChild } = useEnvironment();
   const [cell, font, margin] = width > 200 ? [26, 17, 16] : [18, 13, 8];
@@ -22,7 +22,7 @@ export function Merge({ events, width, height }: MergeProps) {
           <Text
             x={margin}
             anchor="start"
-            text={`${i + 1}. ${kind === "sent" ? sent : received}`}
+            text={`${vector["p"]}. ${kind === "sent" ? sent : received}`}
             size={font}
             weight={500}
           />
