@@ -78,6 +78,19 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
         </At>
       ))}
       {lines.map(({ version, amount, balance }, i) => {
+        // A log that doesn't fit starts with a subtotal, so that the lines still add up to the balance.
+        if (i === 0 && version > 1)
+          return (
+            <At key={version} y={head + pitch / 2}>
+              <Text
+                x={spine + 7}
+                text={isWide ? `v1 to v${version}` : `v1–${version}`}
+                anchor="start"
+                size={isWide ? 15 : 13}
+              />
+              <Text x={width - 13} text={money(balance)} anchor="end" size={size} weight={800} />
+            </At>
+          );
         const hue = balance < 0 && amount < 0 ? "bad" : hueOfAmount(amount);
         const note = dispute && version > dispute.version ? "correction" : null;
         return (
