@@ -182,6 +182,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   // A role-play's full line needs the floor for its choices.
   const hasRates = needsRates && isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
   const isRejecting = rejections > 0;
+  // Two runs play too fast to show each rejection, so the limit's label counts them.
+  const rejected = isTall ? 0 : total.lost - facts.timedOut;
+  const [left, right] = rejected > 0 ? [100, 85] : [70, 30];
   const arriving =
     isTall && !isHidden && !isRejecting && length === limit
       ? messages.find(({ fate, to }) => fate === "flying" && to === "pay")
@@ -263,9 +266,13 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
             </At>
           )}
           <Chip
-            x={Math.min(Math.max(0, 70 - end[0]), area.width - 30 - end[0])}
+            x={Math.min(Math.max(0, left - end[0]), area.width - right - end[0])}
             y={Math.min(0.5 * cell + 15, height - 15 - end[1])}
-            text={isRejecting && isTall ? "Full: rejected!" : `Limit: ${limit}`}
+            text={
+              isRejecting && isTall
+                ? "Full: rejected!"
+                : `Limit: ${limit}${rejected > 0 ? ` (${rejected} rejected)` : ""}`
+            }
             size={isTall ? size : 13}
             hue="bad"
             look={isRejecting && isTall ? "solid" : "soft"}
