@@ -69,12 +69,12 @@ export const jobOrder = fixedPicture("job-order", {
 
 export const ledger = fixedPicture("ledger", {
   name: "message-queue/ledger",
-  title: "Second fix: skip a job whose ID is on record",
+  title: "Workers skip a job whose ID is on record",
 });
 
 export const door = fixedPicture("door", {
   name: "message-queue/door",
-  title: "First fix: the door accepts each code once",
+  title: "The door accepts each code once",
 });
 
 export const directCall = figureMetric("direct-call", (): Illustration<null> => ({

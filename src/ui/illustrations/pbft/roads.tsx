@@ -217,23 +217,6 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
             {hasLeft && !isTour && isStray(banks[i]!) && (
               <Mark kind="cross" x={xOf(i) + 16 * scale} y={gate - 22 * scale} size={12 * scale} />
             )}
-            {isFoiled && isHoldingBack(banks[i]!) && (
-              <At x={xOf(i)} y={door + 17 * scale}>
-                <Emblem name="shield" x={16 * scale} y={-6 * scale} size={14 * scale} />
-                <Chip
-                  y={2 * font}
-                  text={
-                    isForChild
-                      ? "No ticket,\nno trip"
-                      : isWide
-                        ? `Too few votes,\nso ${id} stays home`
-                        : "Too few\nvotes"
-                  }
-                  hue="good"
-                  size={isWide ? 15 : 13}
-                />
-              </At>
-            )}
             {request !== null && executedInstead !== null && (
               <Bubble
                 x={xOf(i)}
@@ -264,6 +247,28 @@ function Picture({ facts, width, height, messages }: PictureProps<Roads>) {
           />
         );
       })}
+      {/* These labels come after the letters, which pass behind them. */}
+      {banks.map(
+        (bank, i) =>
+          isFoiled &&
+          isHoldingBack(bank) && (
+            <At key={bank.id} x={xOf(i)} y={door + 17 * scale}>
+              <Emblem name="shield" x={16 * scale} y={-6 * scale} size={14 * scale} />
+              <Chip
+                y={2 * font}
+                text={
+                  isForChild
+                    ? "No ticket,\nno trip"
+                    : isWide
+                      ? `Too few votes,\nso ${bank.id} stays home`
+                      : "Too few\nvotes"
+                }
+                hue="good"
+                size={isWide ? 15 : 13}
+              />
+            </At>
+          ),
+      )}
       {cities[0] === "Atlantis" && !isHeist && (
         <At x={width - 44} y={sidewalk}>
           <Person id="c1" mood="neutral" size={22 * scale} />

@@ -39,7 +39,7 @@ export function Stakes(props: StakesProps) {
     : isForChild
       ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
       : ([
-          isStuck ? "Unpaid: late fee!" : isHigh ? "No leader can pay the rent!" : "Rent unpaid",
+          isStuck ? "Unpaid: late fee!" : isHigh ? "No leader, so no one pays!" : "Rent unpaid",
           isHigh ? "One leader pays" : `Maya pays $${rent}`,
         ][count] ??
         `${isSplit ? "Split brain: Maya pays" : isHigh ? `${count} leaders would pay` : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
