@@ -4,10 +4,55 @@
  */
 import { expect, test, type Page } from "@playwright/test";
 import { swipe } from "./pages/drag.ts";
-import { choose, option, verdictOf } from "./pages/final-challenge.ts";
+import { choose, openUnlocked, option, verdictOf } from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
+
+test("each cleared round unlocks the next one, and the plan has to pass them all", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  const round = (n: number) => page.getByRole("button", { name: new RegExp(`^Round ${n}`) });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=final");
+  await expect(reader.text).toContainText("Drag the read bar");
+  await expect(round(2)).toBeDisabled();
+  await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(1);
+  await expect(option(page, "Who counts", "Sloppy")).toHaveCount(0);
+  await expect(reader.text).not.toContainText("Your score");
+
+  // This plan would fail round 2, which isn't played yet.
+  await option(page, "Write quorum (W)", "5").check();
+  await reader.button("Run my plan").click();
+  await expect(verdictOf(page)).toContainText(/Round 1 cleared!.*both quorums/);
+  await expect(reader.button("Next round")).toBeFocused();
+  expect(await axeViolations(page)).toEqual([]);
+
+  // Trying something else first doesn't take the win away.
+  await option(page, "Write quorum (W)", "4").check();
+  await expect(round(3)).toBeDisabled();
+  await round(2).click();
+  await expect(reader.text).toContainText("Choose who counts");
+  await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(2);
+
+  // A plan that breaks a cleared round goes back to it.
+  await reader.button("Run my plan").click();
+  await expect(verdictOf(page)).toContainText("No replica was in both quorums");
+  await expect(round(1)).toHaveAttribute("aria-current");
+  await option(page, "Read quorum (R)", "2").check();
+  await reader.button("Run my plan").click();
+  for (const cleared of [2, 3]) {
+    await expect(verdictOf(page)).toContainText(`Round ${cleared} cleared!`);
+    await reader.button("Next round").click();
+    await reader.button("Run my plan").click();
+  }
+  await expect(verdictOf(page)).toContainText("Gold!");
+
+  // A learner who has a medal doesn't have to unlock the rounds again.
+  await page.reload();
+  await expect(round(4)).toBeEnabled();
+});
 
 test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {
   const reader = new Reader(page);
@@ -15,15 +60,12 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await page.goto("./#/quorum?scene=end");
   await reader.button("Take the final challenge").click();
   await expect(page).toHaveURL(/scene=final/);
+  await reader.button("Unlock all rounds").click();
   await expect(reader.text).toContainText("Average wait (lower is better)");
 
-  // Every round shows its goals. A later round's rules open on demand, with the other rounds' or alone.
+  // Every round shows its goals. A later round's rules open on demand.
   const holiday = rounds.getByRole("listitem").filter({ hasText: "holiday" });
   await expect(holiday.getByRole("list", { name: "To pass round" })).toBeVisible();
-  await expect(holiday).not.toContainText("B is nearest");
-  await reader.button("Show all rules").click();
-  await expect(holiday).toContainText("B is nearest");
-  await reader.button("Show less").click();
   await expect(holiday).not.toContainText("B is nearest");
   await holiday.getByRole("button").click();
   await expect(holiday).toContainText("B is nearest");
@@ -93,12 +135,12 @@ test("a learner plans in the picture, and then looks back at each round", async 
   const picture = page.locator("#stage [data-illustration]");
   const rounds = page.getByRole("list", { name: "Rounds" });
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/saga?scene=final");
+  await openUnlocked(page, "saga");
   await picture.getByRole("button", { name: /: Flight$/ }).click();
-  await picture.getByRole("button", { name: /: 1.65/ }).click();
-  await picture.getByRole("button", { name: /: 1.85/ }).press("Enter");
-  await picture.getByRole("slider", { name: "That request takes" }).press("End");
-  await expect(option(page, "That request takes", "2 s")).toBeChecked();
+  await picture.getByRole("button", { name: /: 1.25/ }).click();
+  await picture.getByRole("button", { name: /: 1.45/ }).press("Enter");
+  await picture.getByRole("slider", { name: "The copy arrives" }).press("End");
+  await expect(option(page, "The copy arrives", "After refunds")).toBeChecked();
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("Gold!");
 
@@ -119,11 +161,13 @@ test("a learner plans in the picture, and then looks back at each round", async 
   await picture.getByRole("button", { name: /: Hotel$/ }).click();
 });
 
-test("a phone shows every round's rules and goals while the learner plans", async ({ page }) => {
+test("a phone shows every unlocked round's rules and goals while the learner plans", async ({
+  page,
+}) => {
   const others = page.getByRole("region", { name: "Other rounds" });
   await page.setViewportSize(SCREENS.phone);
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/quorum?scene=final");
+  await openUnlocked(page, "quorum");
   await expect(others).toContainText("B is nearest");
   await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(4);
   expect(await axeViolations(page)).toEqual([]);
@@ -162,7 +206,7 @@ test.describe("a move on the schedule", () => {
 
   /** Opens a challenge, and returns where the move's token is parked and where its earliest time is. */
   async function openSchedule(page: Page) {
-    await page.goto("./#/two-phase-commit?scene=final");
+    await openUnlocked(page, "two-phase-commit");
     await expect(page.locator("#stage [data-illustration]")).toBeVisible();
     const track = page.getByRole("group", { name: MOVE, exact: true });
     await track.scrollIntoViewIfNeeded();

@@ -1,6 +1,7 @@
 /** Tests acting directly on a picture: dragging a handle, carrying a token, and typing an answer. */
 import { expect, test, type Page } from "@playwright/test";
 import { centerOf, dragWithMouse } from "./pages/drag.ts";
+import { openUnlocked } from "./pages/final-challenge.ts";
 import { Lab } from "./pages/lab.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -142,7 +143,7 @@ test("moving a snapshot's cut changes only the picture, with the mouse or the ke
 });
 
 test("a click on a handle's track moves the handle there", async ({ page }) => {
-  await page.goto("./#/microservices?scene=final");
+  await openUnlocked(page, "microservices");
   const handle = page.locator('[data-setting="set bulkhead-size"]');
   await expect(handle).toHaveAttribute("aria-valuetext", "No limit");
   const { x, y, height } = (await handle.locator("polyline").boundingBox())!;

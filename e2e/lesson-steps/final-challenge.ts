@@ -11,6 +11,9 @@ import type { Reader } from "../pages/reader.ts";
 const SMALL_LAPTOP = { width: 1280, height: 820 };
 
 const planOn = (page: Page) => page.getByRole("group", { name: "Your plan" });
+/** Finds a question's handle or clickable parts in the picture. */
+const controlsFor = (page: Page, question: string) =>
+  page.locator("#stage").locator(`[aria-label^="${question}, "], [aria-label^="${question}: "]`);
 const settle = (page: Page) => expect(verdictOf(page)).toHaveAttribute("aria-busy", "false");
 
 async function expectPlanToFit(page: Page): Promise<void> {
@@ -20,9 +23,8 @@ async function expectPlanToFit(page: Page): Promise<void> {
 
 /** Checks that every round draws the picture's controls, and changes the plan with each of them. */
 async function planInPicture(page: Page, { questions, rounds }: FinalChallenge): Promise<void> {
-  const picture = page.locator("#stage");
   const controls = questions.flatMap(({ label, handle, options }) => {
-    const parts = picture.locator(`[aria-label^="${label}${handle ? "," : ":"} "]`);
+    const parts = controlsFor(page, label);
     const isDrawn = handle !== null || options.some(({ subjects }) => subjects.length > 0);
     return isDrawn ? { label, handle, parts } : [];
   });
@@ -70,19 +72,43 @@ async function runPlan(reader: Reader): Promise<void> {
   await expect(reader.button("Watch again")).toBeVisible();
 }
 
-/** Runs the initial plan on a laptop, where it must fail, and the best plan on a phone, where it must win gold. */
+/** Clears every round but the last with these plans, and checks that a locked question has no control anywhere. */
+async function clearRounds(reader: Reader, lesson: string, plans: readonly string[]) {
+  const { page } = reader;
+  const { questions } = readFinalChallengeFile(challengeFileOf(lesson));
+  for (const [round, plan] of plans.entries()) {
+    await settle(page);
+    for (const { label } of questions.filter(({ firstRound }) => firstRound > round)) {
+      await expect(planOn(page).getByRole("group", { name: label, exact: true })).toHaveCount(0);
+      await expect(controlsFor(page, label)).toHaveCount(0);
+    }
+    await expectPlanToFit(page);
+    await choose(page, lesson, plan.split(" | "), round + 1);
+    await runPlan(reader);
+    await expect(verdictOf(page)).toContainText(`Round ${round + 1} cleared!`);
+    await expectLegibleCloseUps(page, `after clearing round ${round + 1}`);
+    await reader.button("Next round").click();
+  }
+}
+
+/**
+ * Runs the initial plan on a laptop, where it must fail, and then unlocks each round. The best plan runs on a phone, where
+ * it must win gold.
+ */
 export async function checkFinalChallenge(reader: Reader, lesson: string): Promise<void> {
   const { page } = reader;
+  const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
   await page.setViewportSize(SCREENS.laptop);
   await reader.goTo(lesson, "final");
   await runPlan(reader);
   await expect(page.locator("[data-outcome=failed]")).toBeVisible();
   await expectLegibleCloseUps(page, "failed, on a laptop");
+  await reader.button("Edit plan").click();
   await page.setViewportSize(SMALL_LAPTOP);
+  const clearing = golden.matchAll(/^Cleared “.+\n +(.+)$/gm).map(([, plan]) => plan!);
+  await clearRounds(reader, lesson, clearing.toArray());
   await expectPlanToFit(page);
 
-  // The best plan is on the fourth line, followed by its score.
-  const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
   const [, plan, score] = /^ +(.+): (.+) \(gold\)$/.exec(golden.split("\n")[3]!)!;
   await page.setViewportSize(SCREENS.phone);
   await choose(page, lesson, plan!.split(" | "));

@@ -1,5 +1,6 @@
 /** Helpers for a lesson's final challenge. */
-import type { Page } from "@playwright/test";
+import { expect, type Page } from "@playwright/test";
+import { openQuestions } from "../../src/sdk/teaching/plan.ts";
 import { readFinalChallengeFile } from "../../tools/vite/lessons.ts";
 
 export const challengeFileOf = (lesson: string): string =>
@@ -10,10 +11,26 @@ export const option = (page: Page, question: string, name: string) =>
     .getByRole("group", { name: question, exact: true })
     .getByRole("radio", { name, exact: true });
 
-/** Picks an option for each question, by their labels. */
-export async function choose(page: Page, lesson: string, labels: readonly string[]): Promise<void> {
-  const { questions } = readFinalChallengeFile(challengeFileOf(lesson));
-  for (const [i, { label }] of questions.entries()) await option(page, label, labels[i]!).check();
+/** Picks an option for each question that is open once `unlocked` rounds are. There is a label for every question. */
+export async function choose(
+  page: Page,
+  lesson: string,
+  labels: readonly string[],
+  unlocked = Infinity,
+): Promise<void> {
+  const challenge = readFinalChallengeFile(challengeFileOf(lesson));
+  for (const [i, { label }] of openQuestions(challenge, unlocked))
+    await option(page, label, labels[i]!).check();
+}
+
+/** Opens a lesson's final challenge with every round and question unlocked, and its first round on the stage. */
+export async function openUnlocked(page: Page, lesson: string): Promise<void> {
+  await page.goto(`./#/${lesson}?scene=final`);
+  await page.getByRole("button", { name: "Unlock all rounds" }).click();
+  const first = page.getByRole("button", { name: /^Round 1/ });
+  await expect(first).not.toHaveAttribute("aria-current");
+  await first.click();
+  await expect(first).toHaveAttribute("aria-current");
 }
 
 /** The hint or the medal. It's under the stage or in the pane, depending on the window's size. */

@@ -66,6 +66,9 @@ test("higher scores are better if gold is above silver", () => {
 test.each([
   ["`gold 0.24 s`", "`gold 0.30 s`", "A plan beats gold."],
   ["at-most 0.55", "at-most 9", "No plan fails in “The holiday rush.”"],
+  ["`drag set w`", "`from round 4`", "0 of the 10 available plans clear “The holiday rush.”"],
+  ["- [x] _1_ `do set w 1`", "- [x] _1_ `do set w 5`", "The initial plan passes the first round."],
+  ["strict-quorum off", "strict-quorum on", "“Who counts” never matters by round 2."],
   ["`if FAILED 1`", "`if FAILED 3`", "No plan gets hint 1 of “A replica is down.”"],
 ])("replacing %s with %s is a flaw", (old, text, flaw) => {
   const challenge = parseWith(old, text);
@@ -85,6 +88,9 @@ test.each([
 test.each([
   ["`ends 2.5s`", "`ends 2.5s` `mark Alice writes`", "a time, and an event"],
   ["`drag set r`", "`timed`", "needs its own time"],
+  ["`from round 2`", "`from round 5`", "name a round from 1 to 4"],
+  ["**Cleared:** R + W", "R + W", "starts with **Cleared:**"],
+  [/\*\*Drag the read bar.+/, "", "a question has an instruction"],
   ["## Gold", "## Solved", "the sections must be"],
   ["`gold 0.24 s`", "", "give a score and its medals"],
   ["wait RETURNS", "delay RETURNS", "must be count EVENT"],

@@ -25,7 +25,6 @@ const ids = Object.keys(import.meta.glob("./*/final-challenge.md")).map(
 const DISRUPTED = new Set([
   "event-sourcing",
   "lock-lease",
-  "multi-leader",
   "saga",
   "split-brain",
   "two-phase-commit",

@@ -11,13 +11,14 @@ import type {
   ScriptLine,
 } from "../../sdk/teaching/final-challenge.ts";
 import { moveTimeOf } from "../../sdk/teaching/plan.ts";
-import type { Setting } from "../../sdk/teaching/scenes.ts";
+import type { Html, Setting } from "../../sdk/teaching/scenes.ts";
 import { SECOND, type Micros } from "../../sim/time.ts";
 import { LessonError } from "./error.ts";
 import {
   applyDirectives,
   bindSpaces,
   duration,
+  hasLabel,
   lineOf,
   number,
   parseDirectives,
@@ -34,7 +35,18 @@ import { DEFAULT_SETTING, parseSetting } from "./staging.ts";
 import { splitExerciseText } from "./text.ts";
 
 /** The lengths, in characters, that fit on a phone. `options` is for all the labels of one question together. */
-const MAX_LENGTH = { options: 44, help: 90, round: 20, mark: 18, check: 70, hint: 130, watch: 130 };
+const MAX_LENGTH = {
+  instruction: 110,
+  options: 44,
+  help: 90,
+  round: 20,
+  mark: 18,
+  check: 70,
+  hint: 130,
+  watch: 130,
+  takeaway: 140,
+};
+const TAKEAWAY_LABEL = "Cleared:";
 /** The least and the most items in each list. */
 const COUNTS = { questions: [2, 4], options: [2, 5], rounds: [2, 4], checks: [1, 3] } as const;
 /** Unless a round sets its pace, it takes this many wall seconds. */
@@ -79,13 +91,14 @@ export function readFinalChallenge(root: Node): FinalChallenge {
   const shared = { setting, lines: scriptIn(top), marks, linger, measure };
   if (!shared.lines[0]?.text.startsWith("scenario "))
     throw new LessonError(line, "the briefing needs a script that starts like: scenario quorum");
+  const roundSections = counted("rounds", splitSections(rounds.body, 3), rounds.heading);
   return {
     task: renderParagraph(whole.heading.children!),
     briefing: renderHtml(top.filter(({ type }) => type !== "code")),
-    questions: counted("questions", splitSections(plan.body, 3), plan.heading).map(parseQuestion),
-    rounds: counted("rounds", splitSections(rounds.body, 3), rounds.heading).map((round) =>
-      parseRound(round, shared),
+    questions: counted("questions", splitSections(plan.body, 3), plan.heading).map((question) =>
+      parseQuestion(question, roundSections.length),
     ),
+    rounds: roundSections.map((round) => parseRound(round, shared, round === roundSections.at(-1))),
     scoring,
     done: renderHtml(gold.body),
   };
@@ -140,26 +153,48 @@ function parseMark(rest: string, line: number): ScheduleMark {
   return { at: duration(time!, line), text, event: event! };
 }
 
-function parseQuestion(section: Section): PlanQuestion {
+function parseQuestion(section: Section, roundCount: number): PlanQuestion {
   const { heading, title, body } = section;
+  let firstRound = 0;
   let isTimed = false;
   let icon: string | null = null;
   let handle: string | null = null;
   const subjects: string[] = [];
   applyDirectives(section, {
+    from: (rest, at) => void (firstRound = parseFirstRound(rest, roundCount, at)),
     timed: () => void (isTimed = true),
     icon: (rest) => void (icon = rest),
     drag: (rest) => void (handle = rest),
     click: (rest) => void subjects.push(rest),
   });
-  const items = counted("options", body[0]?.children ?? [], heading);
+  const [instruction, list] = body;
+  if (instruction?.type !== "paragraph" || body.length !== 2)
+    throw new LessonError(lineOf(heading), "a question has an instruction and a list of options");
+  checkLength("instruction", textOf(instruction), instruction);
+  const items = counted("options", list!.children ?? [], heading);
   const initial = items.findIndex(({ checked }) => checked);
   if (initial < 0) throw new LessonError(lineOf(heading), "mark the initial option with [x]");
   const options = items.map((item) => parseOption(item, subjects));
   checkLength("options", options.map(({ label }) => label).join("  "), heading);
   if (isTimed && new Set(options.map(moveTimeOf)).size < options.length)
     throw new LessonError(lineOf(heading), "each option of a timed question needs its own time");
-  return { label: title, options, initial, isTimed, icon, handle };
+  return {
+    label: title,
+    instruction: renderHtml([instruction]),
+    firstRound,
+    options,
+    initial,
+    isTimed,
+    icon,
+    handle,
+  };
+}
+
+/** Parses the rest of `from round 2`, and returns the round's index. */
+function parseFirstRound(rest: string, roundCount: number, line: number): number {
+  const round = Number(/^round (\d+)$/.exec(rest)?.[1]);
+  if (round >= 1 && round <= roundCount) return round - 1;
+  throw new LessonError(line, `name a round from 1 to ${roundCount}, like: from round 2`);
 }
 
 /** Parses an option's label in italics, its directives, and its help. It inherits its question's `subjects`. */
@@ -185,7 +220,7 @@ function parseOption(item: Node, inherited: readonly string[]): PlanOption {
   return { label: bindSpaces(textOf(label)), help: text, lines, cost, icon, subjects };
 }
 
-function parseRound(section: Section, shared: Shared): Round {
+function parseRound(section: Section, shared: Shared, isLast: boolean): Round {
   const { heading, title } = section;
   let { linger, measure } = shared;
   let ends = 0;
@@ -202,7 +237,7 @@ function parseRound(section: Section, shared: Shared): Round {
     throw new LessonError(lineOf(heading), "a round needs an end after it opens, like: ends 4s");
   const { watch, rest } = splitExerciseText(section.body.filter(({ type }) => type !== "code"));
   const [checks, hints, ...more] = rest;
-  if (watch === null || checks?.ordered !== false || !hints?.ordered || more.length > 0)
+  if (watch === null || checks?.ordered !== false || !hints?.ordered)
     throw new LessonError(
       lineOf(heading),
       "a round has a Watch line, a bulleted list of checks, and a numbered list of hints",
@@ -227,8 +262,22 @@ function parseRound(section: Section, shared: Shared): Round {
     marks,
     checks: counted("checks", checks.children!, heading).map(parseCheck),
     hints: parseHints(hints),
+    takeaway: parseTakeaway(more, isLast, heading),
     measure,
   };
+}
+
+/** Parses what follows a round's hints, which is a “Cleared:” paragraph unless the round is the last one. */
+function parseTakeaway(nodes: readonly Node[], isLast: boolean, heading: Node): Html {
+  const [paragraph] = nodes;
+  if (isLast && !paragraph) return "";
+  if (isLast || !paragraph || nodes.length > 1 || !hasLabel(paragraph, TAKEAWAY_LABEL))
+    throw new LessonError(
+      lineOf(heading),
+      `every round but the last ends with one paragraph that starts with **${TAKEAWAY_LABEL}**`,
+    );
+  checkLength("takeaway", textOf(paragraph).slice(TAKEAWAY_LABEL.length).trim(), paragraph);
+  return renderParagraph(paragraph.children!.slice(1));
 }
 
 function parseCheck(item: Node): RoundCheck {

@@ -28,8 +28,9 @@ test("the hot range is the first four bars", () => {
 
 test.each([
   ["two-moves", "hot-range", 35],
+  ["first-storm", "hot-range", 45],
   ["busy-week", "hot-range", 38],
-  ["busy-week", "salted", 45],
+  ["busy-week", "salted", 40],
   ["busy-week", "even", undefined],
 ])("in %s, the limit for %s traffic is %s", (id, traffic, limit) => {
   const run = play(scenario, `set workload off; set traffic ${traffic}`, 2.11);

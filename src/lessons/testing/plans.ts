@@ -7,8 +7,10 @@ import type { LessonScenario } from "#sdk";
 
 /** With fewer plans, a learner could try them all. With more, this search would take too long. */
 const PLANS = { least: 16, most: 150 };
-/** The largest shares of all plans that may pass every round, and that may win gold. */
-const MAX_SHARE = { passing: 0.4, gold: 0.08 };
+/** With fewer choices than this, the first round would be a coin flip. */
+const MIN_OPENING_PLANS = 3;
+/** The largest shares of the available plans that may clear a round, pass every round, and win gold. */
+const MAX_SHARE = { clearing: 2 / 3, passing: 0.4, gold: 0.08 };
 
 /** A plan with its results, up to the first round that it fails. */
 export interface Trial {
@@ -35,6 +37,19 @@ export function tryEveryPlan(
     return { plan, results, score: scoreOf(challenge, plan, results) };
   });
 }
+
+/** Returns the trials of the plans that a learner can make while the round with this index is the newest one. */
+function availableIn(
+  { questions }: FinalChallenge,
+  trials: readonly Trial[],
+  round: number,
+): readonly Trial[] {
+  return trials.filter(({ plan }) =>
+    questions.every(({ firstRound, initial }, i) => firstRound <= round || plan[i] === initial),
+  );
+}
+
+const clears = ({ results }: Trial, round: number): boolean => results[round]?.passed === true;
 
 /** Returns the labels of the schedule's marks whose events don't occur at the marked times with any plan. */
 export function findFalseMarks(
@@ -69,7 +84,10 @@ export function findPlanDependentMarks(
   return [...new Set(labels)];
 }
 
-/** Returns a text that lists the passing plans from best to worst, and then the plans that get each hint. */
+/**
+ * Returns a text that lists the winning plans from best to worst, the plans that clear each round when it's the newest
+ * one, and the plans that get each hint.
+ */
 export function describeTrials(challenge: FinalChallenge, trials: readonly Trial[]): string {
   const { questions, rounds, scoring } = challenge;
   const name = ({ plan }: Trial): string =>
@@ -83,6 +101,12 @@ export function describeTrials(challenge: FinalChallenge, trials: readonly Trial
       const medal = ["bronze", "silver", "gold"][medalOf(scoring, trial.score!) - 1];
       return `  ${name(trial)}: ${formatScore(scoring, trial.score!)} (${medal})`;
     });
+  const clearing = rounds.slice(0, -1).flatMap(({ title, takeaway }, round) => {
+    const available = availableIn(challenge, trials, round);
+    const plans = available.filter((trial) => clears(trial, round));
+    const heading = `Cleared “${title}” (${plans.length} of ${available.length})`;
+    return ["", hintHeading(heading, takeaway), ...plans.map((trial) => `  ${name(trial)}`)];
+  });
   const failures = rounds.flatMap(({ title, hints }, round) =>
     [...hints.keys(), null].flatMap((hint) => {
       const plans = failuresIn(trials, round)
@@ -93,7 +117,7 @@ export function describeTrials(challenge: FinalChallenge, trials: readonly Trial
     }),
   );
   const header = questions.map(({ label }) => label).join(" | ");
-  return [header, "", scoring.label, ...winners, ...failures, ""].join("\n");
+  return [header, "", scoring.label, ...winners, ...clearing, ...failures, ""].join("\n");
 }
 
 function failedChecks({ checks, stops }: RoundResult): string {
@@ -124,26 +148,47 @@ export function findFlaws(challenge: FinalChallenge, trials: readonly Trial[]): 
   require(scores.every((score) => reaches(scoring, scoring.gold, score)), "A plan beats gold.");
   for (const medal of [1, 2, 3]) require(winners(medal).length > 0, `No plan wins medal ${medal}.`);
   const first = trials.find(({ plan }) => questions.every(({ initial }, i) => plan[i] === initial));
-  require(first!.score === null, "The initial plan passes.");
-  for (const [i, { label }] of questions.entries()) {
-    const outcomes = new Map<string, Set<string>>();
-    for (const { plan, results, score } of trials) {
-      const others = plan.with(i, 0).join();
-      outcomes.set(
-        others,
-        (outcomes.get(others) ?? new Set<string>()).add(`${results.length} ${score}`),
-      );
-    }
-    require([...outcomes.values()].some(({ size }) => size > 1), `“${label}” never matters.`);
+  require(!clears(first!, 0), "The initial plan passes the first round.");
+  const opening = availableIn(challenge, trials, 0).length;
+  require(opening >= MIN_OPENING_PLANS, `The first round has only ${opening} plans.`);
+  for (const [i, { label, firstRound }] of questions.entries()) {
+    // A question that a later round unlocks has to matter right away.
+    const round = firstRound || rounds.length - 1;
+    require(matters(
+      challenge,
+      trials,
+      i,
+      round,
+    ), `“${label}” never matters by round ${round + 1}.`);
   }
   for (const [i, { title, hints }] of rounds.entries()) {
+    const available = availableIn(challenge, trials, i);
+    const clearing = available.filter((trial) => clears(trial, i)).length;
+    const isFair = clearing > 0 && clearing <= MAX_SHARE.clearing * available.length;
+    require(isFair, `${clearing} of the ${available.length} available plans clear “${title}.”`);
+    require(failuresIn(available, i).length > 0, `No plan fails in “${title}.”`);
     const given = new Set(failuresIn(trials, i).map(({ results }) => results[i]!.hint));
-    require(given.size > 0, `No plan fails in “${title}.”`);
     require(!given.has(null), `A failure in “${title}” has no hint.`);
     for (const hint of hints.keys())
       require(given.has(hint), `No plan gets hint ${hint + 1} of “${title}.”`);
   }
   return flaws;
+}
+
+/** Returns whether a question's answer can change the result of a plan while `round` is the newest round. */
+function matters(
+  challenge: FinalChallenge,
+  trials: readonly Trial[],
+  question: number,
+  round: number,
+): boolean {
+  const isScored = round === challenge.rounds.length - 1;
+  const outcomeOf = ({ results, score }: Trial): string =>
+    `${results.slice(0, round + 1).filter(({ passed }) => passed).length} ${isScored && score}`;
+  const alike = Map.groupBy(availableIn(challenge, trials, round), ({ plan }) =>
+    plan.with(question, 0).join(),
+  );
+  return alike.values().some((group) => new Set(group.map(outcomeOf)).size > 1);
 }
 
 /** Returns the line that `describeTrials` puts above the plans that get a hint, given the round's title and the hint's HTML. */

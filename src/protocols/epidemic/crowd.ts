@@ -191,7 +191,7 @@ const lastCall: VisualMetric<readonly Call[]> = {
   },
 };
 
-/** The most messages that the first night of the final challenge allows. */
+/** The most messages that the last round of the final challenge allows. */
 const BUDGET = 150;
 
 const budget: VisualMetric<{ readonly calls: readonly Call[]; readonly sent: number }> = {

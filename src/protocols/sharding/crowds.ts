@@ -197,7 +197,8 @@ const limitedCrowd = (id: string, limits: Readonly<Record<string, number>>) => (
 });
 export const limitedCrowds = [
   limitedCrowd("two-moves", { "hot-range": 35 }),
-  limitedCrowd("busy-week", { "hot-range": 38, salted: 45 }),
+  limitedCrowd("first-storm", { "hot-range": 45 }),
+  limitedCrowd("busy-week", { "hot-range": 38, salted: 40 }),
 ];
 export const hall = { ...crowd, id: "hall", figure: hallIn };
 export const lobby = { ...crowd, id: "lobby", figure: lobbyIn };

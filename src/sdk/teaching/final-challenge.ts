@@ -1,7 +1,8 @@
 /**
  * The compiled form of a lesson's final challenge, which `src/course/lessons/final-challenge.ts` builds from
  * `final-challenge.md`. The learner makes a plan by picking one option for each question. The plan then has to pass
- * several rounds, each of which is a simulated run, and a plan that passes them all gets a score.
+ * several rounds, each of which is a simulated run. The rounds unlock one at a time, along with the questions that they
+ * need, and a plan that passes them all gets a score.
  */
 import type { Micros } from "../../sim/time.ts";
 import type { Hint, Html, Setting, TaskEvent } from "./scenes.ts";
@@ -18,6 +19,10 @@ export interface FinalChallenge {
 
 export interface PlanQuestion {
   readonly label: string;
+  /** A sentence that says how to answer the question and what it changes. */
+  readonly instruction: Html;
+  /** The index of the round that unlocks this question. Until then, the plan has its initial option. */
+  readonly firstRound: number;
   readonly options: readonly PlanOption[];
   /** The index of the option that is selected at first. */
   readonly initial: number;
@@ -66,6 +71,8 @@ export interface Round {
   readonly marks: readonly ScheduleMark[];
   readonly checks: readonly RoundCheck[];
   readonly hints: readonly Hint[];
+  /** Why a plan that clears this round works. It's empty for the last round, which ends with a medal. */
+  readonly takeaway: Html;
   /** What this round adds to the score, or null if it adds nothing. */
   readonly measure: Measure | null;
 }

@@ -5,6 +5,7 @@ import type {
   FinalChallenge,
   Plan,
   PlanOption,
+  PlanQuestion,
   Round,
   RoundResult,
   Scoring,
@@ -12,6 +13,14 @@ import type {
 
 export function optionsOf({ questions }: FinalChallenge, plan: Plan): readonly PlanOption[] {
   return questions.map(({ options }, i) => options[plan[i]!]!);
+}
+
+/** Returns the questions that the learner can answer once `unlocked` rounds are open, each with its index in the plan. */
+export function openQuestions(
+  { questions }: FinalChallenge,
+  unlocked: number,
+): readonly (readonly [index: number, question: PlanQuestion])[] {
+  return [...questions.entries()].filter(([, { firstRound }]) => firstRound < unlocked);
 }
 
 /** Returns when an option of a timed question makes its move, in simulated µs, or null if it makes none. */

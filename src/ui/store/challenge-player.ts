@@ -1,4 +1,7 @@
-/** Plays a lesson's final challenge: it previews the learner's plan, runs it through the rounds, and scores it. */
+/**
+ * Plays a lesson's final challenge: it previews the learner's plan, runs it through the unlocked rounds, unlocks the next
+ * one, and scores a plan that passes them all.
+ */
 import { createStore, type StoreApi } from "zustand/vanilla";
 import { finalChallengeLoader } from "../../lessons/catalog/final-challenges.ts";
 import type { Beat, LessonScene } from "../../lessons/catalog/lesson-scenes.ts";
@@ -19,9 +22,9 @@ import { loadReporting, repeatReporting } from "./lost-files.ts";
 import { progress } from "./progress.ts";
 import { formatRejection } from "./rejection.ts";
 
-/** How long a passed round stays on the stage before the next one, in wall ms. */
-const ROUND_REST = { played: 900, skipped: 500 };
-/** A round that the learner has passed before plays this many times faster, if they pass it again. */
+/** The pause between a passed round and the next one, in wall ms. */
+const ROUND_REST = { played: 900, skipped: 350 };
+/** A round that plays again only because it affects the score is this many times faster. */
 const REPEAT_SPEED = 3;
 
 /** A plan that has been run. */
@@ -39,6 +42,10 @@ export interface ChallengeState {
   readonly plan: Plan;
   /** The index of the round on the stage. */
   readonly round: number;
+  /** How many rounds are open. A plan runs through only these. */
+  readonly unlocked: number;
+  /** The most rounds that any plan has passed. Once it reaches `unlocked`, the next round can be opened. */
+  readonly cleared: number;
   readonly phase: "planning" | "running" | "finished";
   /** The results of the current plan's rounds so far, including the round that is playing. */
   readonly results: readonly RoundResult[];
@@ -46,8 +53,13 @@ export interface ChallengeState {
   readonly played: number;
   /** Whether the stage is changing to another round or plan, and so may not match `round` and `plan`. */
   readonly isStaging: boolean;
-  /** The plans that the learner has run, oldest first. Running a plan again moves it to the end. */
+  /** The plans run since the last round was unlocked, oldest first. Running a plan again moves it to the end. */
   readonly attempts: readonly Attempt[];
+}
+
+/** Returns whether the plan that just ran has passed the unlocked rounds, and another round is waiting. */
+export function hasClearedRound({ phase, results, attempts }: ChallengeState): boolean {
+  return phase === "finished" && results.at(-1)!.passed && attempts.at(-1)!.score === null;
 }
 
 export class ChallengePlayer {
@@ -69,9 +81,12 @@ export class ChallengePlayer {
     private readonly session: LessonSession,
     private readonly beats: BeatPlayer,
   ) {
+    const hasMedal = progress.has(lesson, "medal");
     this.state = createStore<ChallengeState>(() => ({
       plan: challenge.questions.map(({ initial }) => initial),
       round: 0,
+      unlocked: hasMedal ? challenge.rounds.length : 1,
+      cleared: 0,
       phase: "planning",
       results: [],
       played: 0,
@@ -108,9 +123,20 @@ export class ChallengePlayer {
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
-  /** Shows how a round ended, if the finished plan played it. Otherwise, returns to planning with that round. */
+  /** Opens the first `count` rounds and their questions, and starts planning with the first round that is new. */
+  unlock(count: number): Promise<void> {
+    const { unlocked } = this.state.getState();
+    this.state.setState({ unlocked: count, attempts: [], phase: "planning" });
+    return this.preview(unlocked);
+  }
+
+  /**
+   * Shows how a round ended, if the finished plan played it. Otherwise, returns to planning with that round, and unlocks
+   * it if necessary.
+   */
   async show(round: number): Promise<void> {
-    const { phase, results } = this.state.getState();
+    const { phase, results, unlocked } = this.state.getState();
+    if (round >= unlocked) return this.unlock(round + 1);
     const result = results[round];
     if (phase !== "finished" || !result) return this.preview(round);
     const isCurrent = this.#begin();
@@ -119,24 +145,25 @@ export class ChallengePlayer {
     if (isCurrent()) this.session.state.setState({ settled: true });
   }
 
-  /** Moves on to the next phase: it runs the plan, skips to the result, or returns to planning. */
+  /** Moves on to the next phase: it runs the plan, skips to the result, opens the next round, or returns to planning. */
   async next(): Promise<void> {
-    const { phase, round } = this.state.getState();
+    const { phase, round, unlocked } = this.state.getState();
     if (phase === "planning") return this.run();
+    if (hasClearedRound(this.state.getState())) return this.unlock(unlocked + 1);
     if (phase === "finished") return this.preview(round);
     this.#skips = true;
     this.session.lab.playbackControls.pause();
   }
 
-  /** Plays the plan from the first round until it fails one or passes them all. */
+  /** Runs the plan from the first round until it fails one or passes all of the unlocked ones. */
   async run(): Promise<void> {
     const isCurrent = this.#begin();
-    const { plan } = this.state.getState();
+    const { plan, unlocked, round: shown } = this.state.getState();
     const { page, queries } = this.session.lab;
     this.#skips = page.getState().reducedMotion;
-    this.state.setState({ round: 0, phase: "running", results: [], played: 0 });
+    this.state.setState({ phase: "running", results: [], played: 0 });
     const results: RoundResult[] = [];
-    for (const [index, round] of this.challenge.rounds.entries()) {
+    for (const [index, round] of this.challenge.rounds.slice(0, unlocked).entries()) {
       const grade = () => queries.gradeRound(round, optionsOf(this.challenge, plan));
       const result = await repeatReporting(page, grade, isCurrent);
       if (!isCurrent()) return;
@@ -145,37 +172,52 @@ export class ChallengePlayer {
         return page.setState({ notice: formatRejection(result) });
       }
       results.push(result);
-      const isLast = !result.passed || results.length === this.challenge.rounds.length;
-      await this.#play(index, [...results], isCurrent);
+      const speed = !result.passed || index === shown ? 1 : this.#speedOfPassed(index);
+      if (speed !== null) await this.#play(index, [...results], speed, isCurrent);
       if (!isCurrent()) return;
-      this.state.setState({ played: results.length });
-      if (isLast) break;
-      await wait(this.#skips ? ROUND_REST.skipped : ROUND_REST.played);
+      this.state.setState({ results: [...results], played: results.length });
+      if (!result.passed || results.length === unlocked) break;
+      await wait(this.#skips || speed === null ? ROUND_REST.skipped : ROUND_REST.played);
       if (!isCurrent()) return;
     }
     this.#finish(plan, results);
   }
 
-  /** Plays a round, whose result is the last of `results`. */
-  async #play(index: number, results: readonly RoundResult[], isCurrent: () => boolean) {
+  /** Returns how fast to play a round that the plan passes, or null if it has nothing new to show. */
+  #speedOfPassed(index: number): number | null {
+    const { unlocked, cleared } = this.state.getState();
+    const { rounds } = this.challenge;
+    if (index >= cleared) return 1;
+    return unlocked === rounds.length && rounds[index]!.measure ? REPEAT_SPEED : null;
+  }
+
+  /** Plays a round, whose result is the last of `results`, at a multiple of its own pace. */
+  async #play(
+    index: number,
+    results: readonly RoundResult[],
+    speed: number,
+    isCurrent: () => boolean,
+  ) {
     const { playbackControls } = this.session.lab;
-    const { passed, stops } = results.at(-1)!;
+    const { stops } = results.at(-1)!;
     await this.#stage(index, isCurrent);
     if (!isCurrent()) return;
     this.state.setState({ results });
-    const isRepeat = passed && this.state.getState().attempts.some((old) => old.passed > index);
-    const pace = this.challenge.rounds[index]!.setting.pace * (isRepeat ? REPEAT_SPEED : 1);
+    const pace = this.challenge.rounds[index]!.setting.pace * speed;
     const arrived = !this.#skips && (await playbackControls.playTo(stops, pace));
     if (!arrived && isCurrent()) await playbackControls.seek(stops);
   }
 
   #finish(plan: Plan, results: readonly RoundResult[]): void {
     const passed = results.filter((result) => result.passed).length;
-    const score = passed === results.length ? scoreOf(this.challenge, plan, results) : null;
-    const earlier = this.state.getState().attempts.filter((old) => old.plan.join() !== plan.join());
+    const isWon = passed === this.challenge.rounds.length;
+    const score = isWon ? scoreOf(this.challenge, plan, results) : null;
+    const { attempts, cleared } = this.state.getState();
+    const earlier = attempts.filter((old) => old.plan.join() !== plan.join());
     const { hint } = results.at(-1)!;
     this.state.setState({
       phase: "finished",
+      cleared: Math.max(cleared, passed),
       attempts: [...earlier, { plan, passed, score, hint }],
     });
     this.session.state.setState({ settled: true });

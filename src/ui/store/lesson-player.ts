@@ -401,7 +401,7 @@ export class LessonPlayer {
       const end = { scene: lesson!.scenes.length, part: 0 };
       if (!this.#challenge) return this.#moveTo(end, "end");
       this.state.setState({ ...end, challenge: this.#challenge });
-      await this.#challenge.preview(0);
+      await this.#challenge.preview(this.#challenge.state.getState().round);
     });
   }
 

@@ -12,6 +12,7 @@ export {
   formatScore,
   medalOf,
   moveTimeOf,
+  openQuestions,
   optionsOf,
   reaches,
   roundScript,

@@ -1,5 +1,5 @@
 import { useStore } from "zustand";
-import { formatScore, medalOf } from "../../../worker/messages/plan.ts";
+import { formatScore, medalOf, openQuestions } from "../../../worker/messages/plan.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import styles from "./Attempts.module.css";
 import card from "./ChallengeCard.module.css";
@@ -10,8 +10,9 @@ const TITLE = "Plans that you’ve tried";
 
 /** Compares the latest plans in a table, with a column for each plan. A click on a plan's result goes back to it. */
 export function Attempts({ player }: { readonly player: ChallengePlayer }) {
-  const { questions, scoring } = player.challenge;
-  const attempts = latestAttempts(useStore(player.state, (state) => state.attempts));
+  const { scoring } = player.challenge;
+  const { attempts: tried, round, unlocked } = useStore(player.state);
+  const attempts = latestAttempts(tried);
   if (attempts.length < 2) return null;
   return (
     <>
@@ -24,10 +25,12 @@ export function Attempts({ player }: { readonly player: ChallengePlayer }) {
                 <button
                   type="button"
                   title="Go back to this plan"
-                  onClick={() => void player.preview(0, plan)}
+                  onClick={() => void player.preview(round, plan)}
                 >
                   <small>{i === attempts.length - 1 ? "Latest" : "Earlier"}</small>{" "}
-                  {score === null ? (
+                  {score === null && passed === unlocked ? (
+                    <b>Cleared</b>
+                  ) : score === null ? (
                     <b data-failed>Failed round&nbsp;{passed + 1}</b>
                   ) : (
                     <b>
@@ -40,7 +43,7 @@ export function Attempts({ player }: { readonly player: ChallengePlayer }) {
             ))}
           </tr>
         </thead>
-        {questions.map(({ label, options }, i) => (
+        {openQuestions(player.challenge, unlocked).map(([i, { label, options }]) => (
           <tbody key={label}>
             <tr>
               <th scope="rowgroup" colSpan={attempts.length}>

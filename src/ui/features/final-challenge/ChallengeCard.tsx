@@ -1,13 +1,14 @@
 import type { PropsWithChildren } from "react";
 import { useStore } from "zustand";
 import { formatScore, medalOf, reaches } from "../../../worker/messages/plan.ts";
-import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { hasClearedRound, type ChallengePlayer } from "../../store/challenge-player.ts";
 import { Text } from "../scenes/Text.tsx";
 import { Solved, TurnHeading } from "../scenes/TurnText.tsx";
 import { Confetti } from "../../illustrations/kit/Confetti.tsx";
 import { Attempts } from "./Attempts.tsx";
 import styles from "./ChallengeCard.module.css";
 import { Medal, MEDALS, useBestMedal } from "./Medal.tsx";
+import { UnlockAll } from "./UnlockAll.tsx";
 
 interface Props {
   readonly player: ChallengePlayer;
@@ -15,8 +16,10 @@ interface Props {
 
 /** Shows the final challenge's task, its `children`, the medals, and the plans that the learner has tried. */
 export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
-  const { task, briefing, scoring, done } = player.challenge;
-  const { phase, attempts } = useStore(player.state);
+  const { task, briefing, rounds, scoring, done } = player.challenge;
+  const state = useStore(player.state);
+  const { phase, attempts, unlocked } = state;
+  const isCleared = hasClearedRound(state);
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const isGold = score !== null && reaches(scoring, score, scoring.gold);
   return (
@@ -29,9 +32,11 @@ export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
       )}
       <Solved html={isGold ? done : null} />
       {score !== null && <Confetti pieces={60 * medalOf(scoring, score)} />}
+      {isCleared && <Confetti pieces={30} />}
       {children}
-      {!isGold && <Targets player={player} />}
-      <Attempts player={player} />
+      {!isGold && unlocked === rounds.length && <Targets player={player} />}
+      {!isCleared && <Attempts player={player} />}
+      <UnlockAll player={player} />
     </section>
   );
 }
@@ -45,7 +50,7 @@ function Targets({ player }: Props) {
       <p className={styles.scored}>
         <Medal rank={3} />
         <span>
-          Pass every round to win a medal.
+          Pass every round with one plan to win a medal.
           <br />
           <b>Your score:</b> {scoring.label} ({scoring.gold < scoring.silver ? "lower" : "higher"}{" "}
           is better)

@@ -1,16 +1,22 @@
-import { ChevronLeft, Lightbulb, Pencil, Play, RotateCcw } from "lucide-react";
+import { ArrowRight, ChevronLeft, Lightbulb, Pencil, Play, RotateCcw } from "lucide-react";
 import { useRef } from "react";
 import { useStore } from "zustand";
-import { formatScore, medalOf, type FinalChallenge } from "../../../worker/messages/plan.ts";
+import {
+  formatScore,
+  medalOf,
+  openQuestions,
+  type FinalChallenge,
+} from "../../../worker/messages/plan.ts";
 import { useLab } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
-import type { ChallengePlayer } from "../../store/challenge-player.ts";
+import { hasClearedRound, type ChallengePlayer } from "../../store/challenge-player.ts";
 import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
 import { Timeline } from "../scenes/Timeline.tsx";
 import { useLessonPlayer } from "../scenes/use-lesson-player.ts";
 import styles from "./ChallengeControls.module.css";
 import { Checks } from "./Checks.tsx";
+import { Emblem } from "./Emblem.tsx";
 import { Medal, MEDALS } from "./Medal.tsx";
 import { isInPicture } from "./PlanEditor.tsx";
 import { RoundStrip } from "./RoundStrip.tsx";
@@ -23,6 +29,13 @@ interface ControlsProps extends Props {
   /** Whether this is the foot of the pane, which lists the rounds and their checks itself. */
   readonly isInPane?: boolean;
 }
+
+/** The main button's icon and label in each phase. */
+const ACTIONS = {
+  planning: [Play, "Run my plan"],
+  running: [null, "Skip ahead"],
+  finished: [Pencil, "Edit plan"],
+} as const;
 
 /** Scrolls to the picture or to the plan, which a phone can't show at the same time. */
 function reveal(selector: string): void {
@@ -41,19 +54,22 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   };
   const advance = (): void => {
     tap(() => player.next())();
-    const needsEditor = phase === "finished" && !player.challenge.questions.every(isInPicture);
+    const needsEditor = phase === "finished" && !isCleared && !questions.every(isInPicture);
     reveal(needsEditor ? "[data-plan]" : "#stage");
   };
   const lessonPlayer = useLessonPlayer();
-  const settled = useStore(lessonPlayer.state, (state) => state.settled);
-  const { round, phase, results, attempts } = useStore(player.state);
+  const settled = useStore(lessonPlayer.state, (lesson) => lesson.settled);
+  const state = useStore(player.state);
+  const { round, unlocked, phase, results, attempts } = state;
+  const questions = openQuestions(player.challenge, unlocked).map(([, question]) => question);
+  const isCleared = hasClearedRound(state);
   const { watch, hints } = player.challenge.rounds[round]!;
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const hint = phase === "finished" ? hints[results[round]?.hint ?? -1] : undefined;
   // While the learner plans, the time changes only with a timed move.
-  const showsTime =
-    !isInPane || phase !== "planning" || player.challenge.questions.some(({ isTimed }) => isTimed);
-  const outcome = score !== null ? "solved" : hint && "failed";
+  const showsTime = !isInPane || phase !== "planning" || questions.some(({ isTimed }) => isTimed);
+  const outcome = score !== null || isCleared ? "solved" : hint && "failed";
+  const [Icon, action] = isCleared ? [ArrowRight, "Next round"] : ACTIONS[phase];
   return (
     <div
       className={`${isInPane ? styles.foot : bar.under} ${styles.controls}`}
@@ -66,6 +82,8 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
           <div role="status" aria-busy={!settled}>
             {score !== null ? (
               <Award challenge={player.challenge} score={score} />
+            ) : isCleared ? (
+              <Cleared challenge={player.challenge} count={unlocked} />
             ) : hint ? (
               <Text html={hint.text} />
             ) : (
@@ -73,7 +91,7 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
             )}
           </div>
         </div>
-        {!isInPane && score === null && <Checks player={player} round={round} />}
+        {!isInPane && outcome !== "solved" && <Checks player={player} round={round} />}
       </div>
       {isInPane && phase === "planning" && <LastHint player={player} />}
       {showsTime && <RoundTimeline player={player} />}
@@ -105,9 +123,8 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
           // The second half of a double click would skip the run that the first one started.
           onClick={(event) => event.detail < 2 && advance()}
         >
-          {phase === "planning" && <Play aria-hidden="true" />}
-          {phase === "finished" && <Pencil aria-hidden="true" />}
-          {{ planning: "Run my plan", running: "Skip ahead", finished: "Edit plan" }[phase]}
+          {Icon && <Icon aria-hidden="true" />}
+          {action}
         </button>
       </div>
     </div>
@@ -140,6 +157,24 @@ function RoundTimeline({ player }: Props) {
         to={shown.ends}
         seek={phase === "finished" ? seek : null}
       />
+    </div>
+  );
+}
+
+/** Says why the plan passed the first `count` rounds. */
+function Cleared({
+  challenge,
+  count,
+}: {
+  readonly challenge: FinalChallenge;
+  readonly count: number;
+}) {
+  const { icon, takeaway } = challenge.rounds[count - 1]!;
+  return (
+    <div className={styles.cleared}>
+      <Emblem name={icon} />
+      <strong>Round {count} cleared!</strong>
+      <Text html={takeaway} />
     </div>
   );
 }

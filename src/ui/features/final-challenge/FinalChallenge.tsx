@@ -4,6 +4,7 @@ import { useMedia } from "../../components/use-media.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { ChallengeCard } from "./ChallengeCard.tsx";
 import { ChallengeControls } from "./ChallengeControls.tsx";
+import { Instructions } from "./Instructions.tsx";
 import { OtherRounds } from "./OtherRounds.tsx";
 import { PlanEditor } from "./PlanEditor.tsx";
 import { RoundCards } from "./RoundCards.tsx";
@@ -39,6 +40,7 @@ export function FinalChallenge({ player, part }: FinalChallengeProps) {
   return (
     <>
       <ChallengeCard player={player}>
+        {!isPlanBelow && <Instructions player={player} />}
         {isPlanBelow ? <RoundCards player={player} /> : <PlanEditor player={player} />}
         {!isPlanBelow && <OtherRounds player={player} />}
       </ChallengeCard>

@@ -5,14 +5,14 @@ import { Checks } from "./Checks.tsx";
 import { Emblem } from "./Emblem.tsx";
 import styles from "./OtherRounds.module.css";
 
-/** Lists the rules and goals of the rounds that aren't on the stage, because the learner's plan has to suit them too. */
+/** Lists the rules and goals of the unlocked rounds that aren't on the stage, because the learner's plan has to suit them too. */
 export function OtherRounds({ player }: { readonly player: ChallengePlayer }) {
-  const { round, phase } = useStore(player.state);
-  if (phase !== "planning") return null;
+  const { round, phase, unlocked } = useStore(player.state);
+  if (phase !== "planning" || unlocked === 1) return null;
   return (
     <section aria-label="Other rounds">
       <h3 className={card.heading}>The same plan must also pass</h3>
-      {player.challenge.rounds.map(
+      {player.challenge.rounds.slice(0, unlocked).map(
         ({ title, icon, watch }, i) =>
           i !== round && (
             <div key={title} className={styles.round}>

@@ -1,9 +1,15 @@
 import { useId } from "react";
 import { useStore } from "zustand";
-import { formatScore, optionsOf, type PlanQuestion } from "../../../worker/messages/plan.ts";
+import {
+  formatScore,
+  openQuestions,
+  optionsOf,
+  type PlanQuestion,
+} from "../../../worker/messages/plan.ts";
 import { useWidth } from "../../components/use-measurement.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { Emblem } from "./Emblem.tsx";
+import { NewTag } from "./NewTag.tsx";
 import { OptionHelp } from "./OptionHelp.tsx";
 import styles from "./Plan.module.css";
 import { Schedule } from "./Schedule.tsx";
@@ -14,10 +20,12 @@ const CARD_WIDTH = 1.4;
 
 /** Shows the controls of the learner's plan: a schedule for its timed moves, and cards or a slider for each other question. */
 export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
-  const { questions, scoring } = player.challenge;
-  const { plan, phase } = useStore(player.state);
+  const { rounds, scoring } = player.challenge;
+  const { plan, phase, round, unlocked } = useStore(player.state);
+  const questions = openQuestions(player.challenge, unlocked);
+  const isScored = unlocked === rounds.length;
   const chosen = optionsOf(player.challenge, plan);
-  const untimed = [...questions.entries()].filter(([, { isTimed }]) => !isTimed);
+  const untimed = questions.filter(([, { isTimed }]) => !isTimed);
   const hasSchedule = untimed.length < questions.length;
   const columns = untimed.map(
     ([, { icon, options }]) =>
@@ -29,10 +37,10 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
       <p className={styles.tab}>
         <b>Your plan</b>
         {/* A schedule has its own instruction. */}
-        {!hasSchedule && questions.every(isInPicture) && (
+        {!hasSchedule && questions.every(([, question]) => isInPicture(question)) && (
           <span data-hidden={phase !== "planning"}>Set it here or in the picture.</span>
         )}
-        {scoring.type === "cost" && (
+        {isScored && scoring.type === "cost" && (
           <strong>
             {scoring.label}: {formatScore(scoring, cost)}
           </strong>
@@ -45,8 +53,10 @@ export function PlanEditor({ player }: { readonly player: ChallengePlayer }) {
           return (
             <div key={question.label}>
               <p className={styles.label}>
-                <b aria-hidden="true">{question.label}</b>
-                {question.options.some((option) => option.cost !== 0) && (
+                <b aria-hidden="true">
+                  {question.label} <NewTag question={question} round={round} />
+                </b>
+                {isScored && question.options.some((option) => option.cost !== 0) && (
                   <span data-hidden={chosen[i]!.cost === 0}>
                     +{formatScore(scoring, chosen[i]!.cost)}
                   </span>

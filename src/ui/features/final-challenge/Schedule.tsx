@@ -1,10 +1,16 @@
 import { useStore } from "zustand";
 import { plural } from "../../../sim/text/plural.ts";
-import { formatScore, moveTimeOf, optionsOf } from "../../../worker/messages/plan.ts";
+import {
+  formatScore,
+  moveTimeOf,
+  openQuestions,
+  optionsOf,
+} from "../../../worker/messages/plan.ts";
 import { useRun } from "../../components/lab-context.ts";
 import { useWidth } from "../../components/use-measurement.ts";
 import type { ChallengePlayer } from "../../store/challenge-player.ts";
 import { timeTicks } from "../scenes/figures/time-ticks.ts";
+import { NewTag } from "./NewTag.tsx";
 import { OptionHelp } from "./OptionHelp.tsx";
 import { axisOf, markRows, placeMarks, shareOf, type Axis } from "./schedule-layout.ts";
 import styles from "./Schedule.module.css";
@@ -17,16 +23,19 @@ const LINE_HEIGHT = 21;
 
 const MAX_TICKS = 8;
 
-/** Shows every round's events on one time axis, above the plan's timed moves, which the learner drags along it. */
+/** Shows the unlocked rounds' events on one time axis, above the plan's timed moves, which the learner drags along it. */
 export function Schedule({ player }: { readonly player: ChallengePlayer }) {
   const { challenge } = player;
-  const { plan, round: current } = useStore(player.state);
+  const { plan, round: current, unlocked } = useStore(player.state);
   const [box, width] = useWidth();
   const chosen = optionsOf(challenge, plan);
-  const timed = [...challenge.questions.entries()].filter(([, { isTimed }]) => isTimed);
+  const timed = openQuestions(challenge, unlocked).filter(([, { isTimed }]) => isTimed);
+  const rounds = challenge.rounds.slice(0, unlocked);
+  const isScored = unlocked === challenge.rounds.length;
   const parked = timed.flatMap(([, { options }]) => options).find((o) => moveTimeOf(o) === null);
   const noun = timed.every(([, { label }]) => label.startsWith("Crash ")) ? "crash" : "move";
-  const axis = axisOf(challenge);
+  const axis = axisOf({ questions: timed.map(([, question]) => question), rounds });
+  const commonTitle = unlocked === 1 ? "Events" : "Events in every round";
   const length = parked ? width - PARKING_WIDTH : width;
   const xOf = (time: number | null): number =>
     time === null ? width - PARKING_WIDTH / 2 : length * shareOf(axis, time);
@@ -50,8 +59,8 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
         {parked && <small style={{ left: xOf(null) }}>{parked.label}</small>}
         <Playhead axis={axis} length={length} />
       </div>
-      {markRows(challenge.rounds).map(({ round, marks }) => {
-        const title = round === null ? "Events in every round" : challenge.rounds[round]!.title;
+      {markRows(rounds).map(({ round, marks }) => {
+        const title = round === null ? commonTitle : rounds[round]!.title;
         const placed = placeMarks(marks, axis, length, width);
         const lines = 1 + Math.max(...placed.map(({ line }) => line));
         return (
@@ -81,8 +90,10 @@ export function Schedule({ player }: { readonly player: ChallengePlayer }) {
           <p aria-hidden="true">
             <b>
               {question.label}: <strong>{chosen[i]!.label}</strong>
-              {chosen[i]!.cost !== 0 &&
-                `\u00A0(+${formatScore(challenge.scoring, chosen[i]!.cost)})`}
+              {isScored &&
+                chosen[i]!.cost !== 0 &&
+                `\u00A0(+${formatScore(challenge.scoring, chosen[i]!.cost)})`}{" "}
+              <NewTag question={question} round={current} />
             </b>
           </p>
           <Track

@@ -1,6 +1,6 @@
 /** Lets the learner change a final challenge's plan in its picture. */
 import { Check, Pointer } from "lucide-react";
-import type { PlanQuestion } from "../../../worker/messages/plan.ts";
+import { openQuestions, type PlanQuestion } from "../../../worker/messages/plan.ts";
 import type { Environment, Subject } from "../../illustrations/kit/drawing.ts";
 import { Emblem } from "../../illustrations/kit/Props.tsx";
 import { Thumb } from "../../illustrations/kit/Thumb.tsx";
@@ -31,12 +31,11 @@ function stickerOn(node: string, { options, icon, isTimed }: PlanQuestion, chose
   );
 }
 
-/** Returns the actions and the dials of the picture's controls. They exist only while the learner is planning. */
+/** Returns the actions and the dials of the picture's controls. They exist only for unlocked questions, while the learner is planning. */
 export function planControls(player: ChallengePlayer): Partial<Environment> {
-  const { questions } = player.challenge;
-  const { plan, phase } = player.state.getState();
+  const { plan, phase, unlocked } = player.state.getState();
   const isPlanning = phase === "planning";
-  const open = isPlanning ? [...questions.entries()] : [];
+  const open = isPlanning ? openQuestions(player.challenge, unlocked) : [];
   return {
     isChallenge: true,
     isPlanning,

@@ -6,7 +6,16 @@ const OPTION: PlanOption = { label: "", help: "", lines: [], cost: 0, icon: null
 
 function questionOf(options: readonly Partial<PlanOption>[], isTimed = false): PlanQuestion {
   const complete = options.map((option) => ({ ...OPTION, ...option }));
-  return { label: "", options: complete, initial: 0, isTimed, icon: null, handle: "set t" };
+  return {
+    label: "",
+    instruction: "",
+    firstRound: 0,
+    options: complete,
+    initial: 0,
+    isTimed,
+    icon: null,
+    handle: "set t",
+  };
 }
 
 // Each letter is a subject.

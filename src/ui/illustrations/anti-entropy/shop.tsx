@@ -68,7 +68,7 @@ function moodOfBob({ wanted, shippedTo, copies }: Shop): Mood {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Shop>) {
-  const { isCut, isForChild, nodeOf, isPlanning, plan } = useEnvironment();
+  const { isCut, isForChild, nodeOf, actionOn, plan } = useEnvironment();
   const isWide = width > 500;
   const { box, top, margin, floor, ground, person, scale } = isWide ? WIDE : NARROW;
   const [inner, y] = [margin + box[0], top + box[1] / 2];
@@ -190,19 +190,19 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         );
       })}
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
-      {isPlanning && (
+      {plan && actionOn({ type: "node", id: "n2" }) && (
         <Chip
           x={width - 8}
           y={floor + 18}
           anchor="end"
-          text={`n2 restarts with: ${plan?.[2] ? "a wiped disk" : "its old disk"}`}
+          text={`n2 restarts with: ${plan[2] ? "a wiped disk" : "its old disk"}`}
           hue="blue"
           size={isWide ? 16 : 13}
         />
       )}
       {!reason && (
         <At x={width / 2} y={floor - (isWide ? 50 : 38)}>
-          <Repairs isWide={isWide} />
+          <Repairs count={facts.isTimed ? 2 : 1} isWide={isWide} />
         </At>
       )}
       {isWide &&

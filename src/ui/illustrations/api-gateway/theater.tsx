@@ -31,7 +31,8 @@ const REMATCH = 59e6;
 const MOST_REJECTED = 21;
 /** A status that starts with 4 is the gateway doing its job, and one that starts with 5 is a failure. */
 const ERROR_HUES: Readonly<Record<string, Hue>> = { "4": "gray", "5": "bad" };
-/** The options of the first question in final-challenge.md. */
+const LIMITER = { type: "choice", label: "limiter" } as const;
+/** The options of the third question in final-challenge.md. */
 const LIMITERS = ["fixed window", "token bucket", "sliding log"];
 
 interface PathProps {
@@ -335,20 +336,14 @@ function Picture(props: PictureProps<Theater>) {
       {hasDesk && (
         <At y={height + 7}>
           <Panel x={1} y={0} width={width - 2} height={box.desk} />
-          <Clickable
-            subject={{ type: "choice", label: "limiter" }}
-            x={2}
-            y={1}
-            width={width - 4}
-            height={box.desk - 2}
-          >
+          <Clickable subject={LIMITER} x={2} y={1} width={width - 4} height={box.desk - 2}>
             <Desk {...props} height={box.desk} />
-            {isPlanning && box === WIDE && (
+            {box === WIDE && actionOn(LIMITER) && (
               <Chip
                 x={lobby + 16}
                 y={-12}
                 anchor="start"
-                text={`Rate limiter: ${LIMITERS[plan?.[0] ?? 0]!}`}
+                text={`Rate limiter: ${LIMITERS[plan?.[2] ?? 0]!}`}
                 hue="blue"
                 look="solid"
                 size={16}
@@ -370,7 +365,7 @@ export default {
   ],
   describe: ({ facts: { gates, throttled, booths }, deciding, plan }) =>
     plan
-      ? `The entrance limits requests with a ${LIMITERS[plan[0] ?? 0]!}.`
+      ? `The entrance limits requests with a ${LIMITERS[plan[2] ?? 0]!}.`
       : `Let in: ${gates.map(({ id, forwarded }) => (deciding === null || deciding === id ? forwarded : "unknown")).join(" and ")}. Over the limit: ${throttled}. Waiting at films: ${booths[1]!.waiting}.`,
   Picture,
 } satisfies Drawing<Theater>;

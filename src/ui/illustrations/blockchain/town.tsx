@@ -83,18 +83,19 @@ function Rig({
   readonly miner: Miner;
   readonly layout: Layout;
 }) {
-  const { you, isChallenge, isForChild, isLab, isPlanning, nodeOf, plan } = useEnvironment();
+  const { actionOn, you, isChallenge, isForChild, isLab, isPlanning, nodeOf, plan } =
+    useEnvironment();
   const height = 28 + 0.72 * rig;
   // The plan's sticker needs room beside the name, and it takes the crash mark's place.
   const width = isChallenge ? Math.max(rig, 58) : rig;
   const below = height / 2 + (id === you ? 31 : 18);
-  // The final challenge's second and third questions say when these two miners are knocked out.
-  const question = ["m1", "m3"].indexOf(id) + 1;
-  const knockout =
-    isPlanning && question > 0
-      ? ["stays on", "off at dawn", "off at noon"][plan?.[question] ?? 0]
-      : undefined;
+  // The final challenge's first two questions say when these two miners are knocked out.
+  const choice = plan?.[["m1", "m3"].indexOf(id)] ?? 0;
+  const when = ["stays on", "off at dawn", "off at noon"][choice];
   const status = nodeOf(id)?.status;
+  // A miner that the plan knocks out at dawn wears the plan's sticker instead of a crash mark.
+  const isOffline = status === "crashed" && !(isPlanning && when === "off at dawn");
+  const knockout = isPlanning && !isOffline && actionOn({ type: "node", id }) && when;
   // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
   const isBare = isForChild && scale < 1;
   const cube = isUnknown ? (
@@ -124,7 +125,7 @@ function Rig({
         <Machine
           id={id}
           hue={status === "crashed" ? "gray" : hueOf(ink)}
-          isDown={status === "crashed" && !isPlanning}
+          isDown={isOffline}
           width={width}
           height={height}
           isInRow
@@ -152,11 +153,7 @@ function Rig({
             "Hash power: this miner’s share of all the computing speed"
           }
         >
-          <Text
-            y={below}
-            text={status === "crashed" && !isPlanning ? "offline" : `${share}%`}
-            size={13}
-          />
+          <Text y={below} text={isOffline ? "offline" : `${share}%`} size={13} />
           {knockout && <Text y={below + 16} text={knockout} hue="blue" size={13} />}
         </Explained>
       )}

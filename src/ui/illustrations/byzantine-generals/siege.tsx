@@ -67,8 +67,7 @@ type Layout = typeof WIDE;
 
 /** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
 const FEW = 3;
-/** These are the options of the first question in final-challenge.md. */
-const RETREATERS = ["Adam", "Adam and Beth", "Adam, Carl, and Eli", "Beth, Dana, and Fay"];
+const LIST = new Intl.ListFormat("en-US");
 
 function Landscape({
   facts,
@@ -265,6 +264,9 @@ function Picture(picture: PictureProps<Siege>) {
   // The orders give up their labels to make room for the reports.
   const labelsOrders =
     shown.every(({ from }) => from === commander.id) && (props === 1 || !outcome);
+  const retreaters = picture.messages
+    .filter((message) => message.from === commander.id && planIn(message) === "retreat")
+    .map(({ to }) => to);
   const verdict = outcome && VERDICTS[outcome];
   const crushed = generals.filter(isCrushed);
   const isUnited = outcome !== null && outcome !== "split" && viewer === null;
@@ -477,7 +479,7 @@ function Picture(picture: PictureProps<Siege>) {
             x={0.6 * person}
             y={-44}
             anchor="start"
-            text={`“Retreat” to\n${RETREATERS[choices?.[0] ?? 0]}`}
+            text={`“Retreat” to\n${LIST.format(retreaters)}`}
             hue={HUES.retreat}
             size={13}
           />

@@ -391,7 +391,7 @@ export default {
   ],
   describe: ({ facts, deciding, plan }) =>
     plan
-      ? "The cache has a bar for its TTL, and two signs show your rules for misses and writes."
+      ? "The cache and the database stand above three web servers. Arrows show the two steps of a write."
       : `The cache has ${facts.copy ?? "no copy"}.${deciding ? "" : ` The database has ${facts.menu}.`}`,
   Picture,
 } satisfies Drawing<Cafeteria>;

@@ -73,8 +73,8 @@ function Picture(props: PictureProps<Airport>) {
   const remarkSide = width - bob[0] < 140 && !isLarge ? -1 : 1;
   const isEmptyGate = (gate: string) =>
     gate !== plane && directions.some((one) => one.gate === gate && !one.isRight);
-  // The third question in final-challenge.md picks Bob's server, and its options are in the chain's order.
-  const planned = isPlanning && plan ? boards[plan[2]!] : undefined;
+  // The third question in final-challenge.md picks Bob's server, and its first three options are in the chain's order.
+  const planned = isPlanning && plan ? boards.slice(0, 3)[plan[2]!] : undefined;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
@@ -189,14 +189,17 @@ function Picture(props: PictureProps<Airport>) {
       <ClientWires scene={scene} />
       <ChainLinks scene={scene} />
       {planned && (
-        <>
-          <path
-            d={`M${bob[0]} ${standing - 0.6 * person} V${elbow + 6} H${xOf(planned.id)} V${bottom}`}
-            strokeWidth={3}
-            strokeDasharray="6 6"
-            style={{ fill: "none", stroke: color("blue") }}
-          />
-          {boards.slice(facts.readsAnywhere ? 0 : -1).map(({ id }) => (
+        <path
+          d={`M${bob[0]} ${standing - 0.6 * person} V${elbow + 6} H${xOf(planned.id)} V${bottom}`}
+          strokeWidth={3}
+          strokeDasharray="6 6"
+          style={{ fill: "none", stroke: color("blue") }}
+        />
+      )}
+      {isPlanning &&
+        boards
+          .slice(facts.readsAnywhere ? 0 : -1)
+          .map(({ id }) => (
             <Chip
               key={id}
               x={xOf(id)}
@@ -206,8 +209,6 @@ function Picture(props: PictureProps<Airport>) {
               size={isLarge ? 15 : 13}
             />
           ))}
-        </>
-      )}
       {TO_THE_TAIL.map((label) => (
         <At
           key={label}

@@ -427,7 +427,7 @@ export default {
   ],
   describe: ({ facts: { queued, clients }, deciding, plan }) =>
     plan
-      ? "Below the store, a row of envelopes sets the retries, and buttons set the breaker and the budget."
+      ? "Below the store, a row of envelopes sets the retries. In later rounds, buttons set the budget and the breaker."
       : `${deciding ? "" : `Attempts in the queue: ${queued}. `}Requests waiting at c1: ${clients[0]!.waiting}.`,
   Picture,
 } satisfies Drawing<Store>;

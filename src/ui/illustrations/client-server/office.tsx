@@ -385,7 +385,7 @@ export default {
   ],
   describe: ({ facts: { customers, waiting, sold, isLookup }, deciding, plan }) =>
     plan
-      ? "A bar sets the timeout, a button picks what to retry, and a line of people sets the load at the premiere."
+      ? "A button picks what to retry. In later rounds, a bar sets the timeout, and a line of people sets the load."
       : [
           ...customers.map(
             ({ id, open, last }) => `${id}: ${open > 0 ? "waiting" : (last ?? "no order yet")}.`,

@@ -95,7 +95,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const drivers = driversIn(requests);
   const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
-  // The final challenge ends at the party, once all three friends have the new day.
+  // The final challenge's storm ends at the party, once all three friends have the new day.
   const isFinale = isChallenge && isPartyOn && turnout.get("Sun")?.length === 3;
   const usualReactionOf = (id: string) =>
     (deciding ?? id) === id

@@ -288,7 +288,7 @@ function lookupOf({ customers, bank }: Street): string | undefined {
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
   const { bank } = layoutOf(facts, width);
-  const { isChallenge, isPlanning, isOffered } = useEnvironment();
+  const { isChallenge, isPlanning, isOffered, actionOn } = useEnvironment();
   if (deciding !== null && isOffered("Pay it")) return <Desk {...props} />;
   const ground = isChallenge ? GROUND.challenge : GROUND.usual;
   const band = (height - ground) / facts.customers.length;
@@ -320,7 +320,7 @@ function Picture(props: PictureProps<Street>) {
           <Row {...props} customer={customer} band={band} />
         </At>
       ))}
-      {isPlanning && (
+      {isPlanning && actionOn({ type: "node", id: facts.bank.id }) && (
         <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 66}>
           <IdLabel facts={facts} width={width} />
         </At>

@@ -69,6 +69,8 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
     .map((one) => ({ ...one, value: one.value ?? /^write (\w+)$/.exec(one.label)?.[1] }));
   const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);
   const unlanded = news.filter(({ fate }) => fate !== "arrived");
+  const canSabotage =
+    isPlanning === true && actionOn({ type: "link", from: "c2", to: "n1" }) !== null;
   const canCutIsland = actionOn({ type: "link", from: "n1", to: "n3" }) !== null;
   // A write on its way to the island is a postcard instead of a label, if it has room and covers no scissors.
   const hasIslandCards = isWide && !canCutIsland;
@@ -168,7 +170,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         // A cut stops both leaders' writes, so a label for only one of them would mislead.
         messages={isCut("n1", "n2") ? [] : news.filter(({ fate }) => hasIsland || fate === "lost")}
       />
-      {isPlanning && isWide && (
+      {canSabotage && isWide && (
         <>
           <Chip
             x={width / 2}
@@ -195,7 +197,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
         const own = sites[side];
         const gap = isKnown && own && hasArrivals(own, rule) ? 30 * scale : 0;
         const usesFar =
-          ((rule === "home" || isPlanning === true) && far === "n1") ||
+          ((rule === "home" || canSabotage) && far === "n1") ||
           ((rule === "overwrite" || rule === "home") &&
             actionOn({ type: "link", from: client, to: far }) !== null) ||
           isCut(client, far) ||

@@ -64,7 +64,7 @@ function curveOf([x, y]: Point, [toX, toY]: Point, isWide: boolean): number {
 }
 
 /** Each bank's reply takes this many seconds to reach Alice in final-challenge.md. */
-const REPLY_TIMES = [0.1, 0.2, 0.4, 0.6];
+const REPLY_TIMES = [0.1, 0.2, 0.7, 1.2];
 
 /** Each kind of letter stops this far along its arrow. Votes converge on one bank, so their labels need to stop sooner. */
 const STOPS: Record<string, number> = {
@@ -213,6 +213,8 @@ function Picture(picture: PictureProps<Banks>) {
   // To pick the banks that complain, the learner has to see which ones can reach each other.
   const isPickingBanks = !isChallenge && banks.some(({ id }) => actionOn({ type: "node", id }));
   const stall = isPlanning ? dialFor("set stall") : null;
+  // The final challenge's reply times matter only once the learner can lie to the client.
+  const hasReplyTimes = stall !== null && clients.some((id) => actionOn({ type: "node", id }));
   const headline = letters.findLast((one) => one.to === reader) ?? letters.at(-1);
   const honest = banks.filter(({ isLiar }) => !isLiar);
   // Once it arrives, a liar's reply is marked if it names a city where no honest bank has the gold.
@@ -281,7 +283,7 @@ function Picture(picture: PictureProps<Banks>) {
               isBrief={!!between && banks.some(({ view }) => view > 0)}
               isShut={!!facts.hidesLiars && bank.isLiar}
             />
-            {stall && (
+            {hasReplyTimes && (
               <Text
                 y={isWide ? 20 : 22}
                 text={isWide ? `Replies take ${REPLY_TIMES[i]} s` : `Reply: ${REPLY_TIMES[i]} s`}

@@ -111,8 +111,6 @@ function Transfers({ uploads, ids, layout, time, gift, targets }: TransfersProps
 
 /** The time per upload, in µs, with each option of the first question in `final-challenge.md`. */
 const UPLOAD_TIMES = [1_200_000, 700_000, 450_000];
-/** When the server's first upload starts, in µs. */
-const FIRST_UPLOAD = 100_000;
 /** What a player asks for with each option of the third question in `final-challenge.md`. */
 const REQUESTS = ["Chunks in order, please!", "The rarest chunk, please!"];
 
@@ -143,7 +141,7 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
   const isBusy = ({ a, b }: { readonly a: string; readonly b: string }) =>
     Boolean(followed) &&
     uploads.some(({ from, to }) => [a, b].includes(from) && [a, b].includes(to));
-  const unplugged = dialFor(UNPLUG)?.value ?? FIRST_UPLOAD;
+  const unplugged = dialFor(UNPLUG)?.value ?? 0;
   const left = kickoff === null ? Infinity : Math.ceil((kickoff - time) / 1e6);
   return (
     <>
@@ -176,7 +174,7 @@ function Picture({ facts: room, width, height, time, deciding }: PictureProps<Ro
           anchor="start"
           text={
             isPlanning
-              ? `Server uploads: up to ${Math.floor((unplugged - FIRST_UPLOAD) / UPLOAD_TIMES[plan?.[0] ?? 0]!)}`
+              ? `Server uploads: up to ${Math.floor(unplugged / UPLOAD_TIMES[plan?.[0] ?? 0]!)}`
               : `Server uploads this round: ${desks[0]!.sent}`
           }
           hue="orange"

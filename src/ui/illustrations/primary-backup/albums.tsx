@@ -358,8 +358,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Batch album={albums[0]!} time={time} isWide={width > 500} />
         </At>
       )}
-      {(hasOperator ? [...clients, "op"] : clients).flatMap((id, i) =>
+      {/* The operator's links come first, so that a cut's scissors can't cover a reply to Bob. */}
+      {(hasOperator ? ["op", ...clients] : clients).flatMap((id) =>
         albums.map((album, j) => {
+          const i = id === "op" ? clients.length : clients.indexOf(id);
           const calls = callsOf(id).filter((one) => one.from === album.id || one.to === album.id);
           const isInTheWay = j === 0 && isCrossed && !isCutEitherWay(id, album.id);
           const isWatched = id === "op" && album.isPrimary && !isInTheWay;
@@ -392,7 +394,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Plan {...book} row={row} />
         </At>
       )}
-      {isPlanning && (
+      {isPlanning && actionOn({ type: "node", id: "op" }) && (
         <Text
           x={14}
           y={floor + 19}

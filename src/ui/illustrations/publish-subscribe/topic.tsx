@@ -176,7 +176,7 @@ function Convoy({ message, size }: { readonly message: Traveler; readonly size: 
 
 function Picture(props: PictureProps<Topic>) {
   const { facts, width, height, deciding } = props;
-  const { isForChild, you, nodeOf, isChallenge, isPlanning } = useEnvironment();
+  const { isForChild, you, nodeOf, isChallenge, isPlanning, actionOn } = useEnvironment();
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;
@@ -212,7 +212,9 @@ function Picture(props: PictureProps<Topic>) {
   const margin = isWide ? 12 : 5;
   const [left, street] = [width - sign - margin - 14, 0.6 * roof];
   const name = you === broker ? "You" : broker;
-  const subtitle = isPlanning ? `partitions: ${facts.shelves.length}` : "topic “orders”";
+  const subtitle = actionOn({ type: "choice", label: "sign" })
+    ? `partitions: ${facts.shelves.length}`
+    : "topic “orders”";
   const counter = Math.min(station, width / readers.length - 6);
   // The label of a lost message would cover the logs.
   const hasLoss = (id: string): boolean =>

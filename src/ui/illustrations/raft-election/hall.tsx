@@ -47,6 +47,8 @@ interface SeatProps {
   readonly sight: "all" | "term" | "none";
   /** The fraction of the longest timeout that is left on its timer. */
   readonly left: number | null;
+  /** The server's election timeout while the learner plans the final challenge, in simulated µs. */
+  readonly timeout: number | null;
   /** Whether another server has a higher term. */
   readonly isBehind: boolean;
   /** Whether the server displays its latest booking. */
@@ -79,13 +81,14 @@ function Seat({
   layout,
   sight,
   left,
+  timeout,
   isBehind,
   hasCity,
   hasRole,
   erased,
   isRival,
 }: SeatProps) {
-  const { isForChild, isLab, you, isCut, nodeOf, dialFor } = useEnvironment();
+  const { isForChild, isLab, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
@@ -102,7 +105,6 @@ function Seat({
   const yOf = (line: number): number => ((line - (lines - 1) / 2) * (tall - 28)) / lines;
   const end = body / 2 - (isWide ? 9 : 5);
   const length = 2 * end - (isWide ? 26 : 18);
-  const dial = dialFor(`drift ${id}`);
   const isDeaf = seated.every(
     (other) => other === server || (isCut(other.id, id) && !isCut(id, other.id)),
   );
@@ -198,7 +200,9 @@ function Seat({
       {sight !== "none" && hasRole && you !== id && !isErased && (
         <Text
           y={tall / 2 + (isWide ? 15 : 13)}
-          text={dial ? (isWide ? "waits " : "") + dial.format(dial.value) : status}
+          text={
+            timeout === null ? status : `${isWide ? "waits " : ""}${(timeout / 1e6).toFixed(1)} s`
+          }
           hue={isDeaf ? "bad" : hue}
           size={size}
         />
@@ -214,7 +218,7 @@ function doubleVoter(servers: readonly Server[]): string | undefined {
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Hall>) {
-  const { you, isCut, isForChild, isLab, isChallenge, nodeOf } = useEnvironment();
+  const { you, isCut, isForChild, isLab, isChallenge, isPlanning, nodeOf } = useEnvironment();
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   const layout = layOut(facts, width, height, isCut, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
@@ -319,6 +323,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             reigns.filter((term) => term === server.term).length > 1
           }
           isBehind={deciding === null && seated.some(({ term }) => term > server.term)}
+          // Each round opens just after a heartbeat, so the timers are still full.
+          timeout={
+            isPlanning && server.role === "follower" && server.due !== null
+              ? server.due - time
+              : null
+          }
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={
             server.due === null || you !== null || !hasMail ? null : (server.due - time) / longest

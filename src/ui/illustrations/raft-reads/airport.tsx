@@ -316,10 +316,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       ids.every((to) => isCut(client.id, to) === ((to === id) !== (j === Math.sign(i)))),
     );
   const walled = ids.findIndex((id, i) => (isLab || hasWalls) && isAlone(id) && fitsClients(id, i));
-  // The final challenge's plan takes the skyline's place.
-  const timeout = isPlanning && dialFor("set election-timeout");
+  // The final challenge's plan takes the skyline's place once it has a lease or an adjustable timeout.
+  const promise = facts.desks.find(({ role }) => role === "follower")?.timer?.length;
+  const timeout = isPlanning ? (dialFor("set election-timeout")?.value ?? promise) : undefined;
   const floor = 0.48 * height;
-  const showsOutcomes = !isLab && deciding === null && !timeout;
+  const showsOutcomes = !isLab && deciding === null && timeout === undefined;
   const hasMisled = (desk: Desk) =>
     showsOutcomes &&
     isStale(desk, facts) &&
@@ -353,7 +354,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={width}
         height={plan.window}
         from={isWide ? 150 : 110}
-        isHidden={deciding !== null || Boolean(timeout)}
+        isHidden={deciding !== null || timeout !== undefined}
       />
       {!isForChild && (
         // Draws the windowsill.
@@ -366,7 +367,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ stroke: EDGE, fill: SCENERY.wood }}
         />
       )}
-      {gates.length === 0 && !timeout && (
+      {gates.length === 0 && timeout === undefined && (
         <Emblem
           name={isForChild ? "minibus" : "airplane-departure"}
           x={0.14 * width}
@@ -439,10 +440,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </Token>
       ))}
-      {timeout && (
+      {timeout !== undefined && (
         <PlanBars
           lease={facts.desks.find(({ role }) => role === "leader")?.timer?.length ?? 0}
-          timeout={timeout.value}
+          timeout={timeout}
           width={width}
           height={plan.window - 2}
         />

@@ -19,7 +19,7 @@ import { portOf } from "./parts/Bookings.tsx";
 import { DESK_HEIGHT, layoutOf, ROAD } from "./parts/layout.ts";
 import { Desk, Log, Receipt, Traveler } from "./parts/Office.tsx";
 import { Land } from "./parts/Scenery.tsx";
-import { RoadSnail, SLOWED, Snail } from "./parts/Snail.tsx";
+import { COPIED, RoadSnail, Snail } from "./parts/Snail.tsx";
 import { Legs, Price, Service, Step } from "./parts/Stops.tsx";
 import { isBusy } from "./parts/traffic.ts";
 
@@ -105,7 +105,7 @@ function Wires({ side, layer, ...props }: WiresProps) {
       const lost = loss && isOnWire(loss) && !isCovered && loss;
       return { stop: stop.id, from, to, lost };
     });
-  const slow = isPlanning && plan ? wires.find(({ stop }) => stop === SLOWED[plan[0]!]) : undefined;
+  const slow = isPlanning && plan ? wires.find(({ stop }) => stop === COPIED[plan[1]!]) : undefined;
   if (layer === "lines")
     return wires.map(({ stop, from, to }) => (
       <g key={stop}>

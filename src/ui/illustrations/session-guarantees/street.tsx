@@ -563,7 +563,7 @@ export default {
   ],
   describe: ({ facts, deciding, plan }) =>
     [
-      ...(plan ? ["Each of the four guarantees has a switch."] : []),
+      ...(plan ? ["Switches turn the guarantees on and off."] : []),
       ...facts.counters
         .filter(({ id }) => deciding === null || deciding === id)
         .map(({ id, copies }) => `${id} has ${copies["day"]?.value ?? "no day"}.`),

@@ -168,7 +168,7 @@ function Network({
   readonly isWide: boolean;
   readonly deciding: string | null;
 }) {
-  const { isCut, isCutEitherWay, you, nodeOf, isForChild, isChallenge, isPlanning } =
+  const { isCut, isCutEitherWay, you, nodeOf, isForChild, isChallenge, isPlanning, actionOn } =
     useEnvironment();
   const places = isWide ? WIDE : NARROW;
   const hasPhones = isWide && !isLab;
@@ -294,15 +294,18 @@ function Network({
           />
         );
       })}
-      {isPlanning && isWide && delay < SLOW && (
-        <Chip
-          x={signX - 60}
-          y={signY + 14}
-          anchor="end"
-          text={`Disk link: ${isCut("n1", "disk") ? "cut" : "normal"}`}
-          size={14}
-        />
-      )}
+      {isPlanning &&
+        isWide &&
+        delay < SLOW &&
+        actionOn({ type: "link", from: "n1", to: "disk" }) && (
+          <Chip
+            x={signX - 60}
+            y={signY + 14}
+            anchor="end"
+            text={`Disk link: ${isCut("n1", "disk") ? "cut" : "normal"}`}
+            size={14}
+          />
+        )}
       {isChallenge && delay >= SLOW && (
         <At x={signX} y={signY}>
           {/* The wide picture needs the link itself for A's write and its label. */}

@@ -61,7 +61,7 @@ function Picture(props: PictureProps<Street>) {
     props.width,
     props.height,
   );
-  const { isChallenge, isPlanning, plan, isForChild, nodeOf } = useEnvironment();
+  const { isChallenge, dialFor, plan, isForChild, nodeOf } = useEnvironment();
   // In final-challenge.md, option n of the second question cuts off the n shops on the right.
   const crackAt = (count: number): Point => [
     Math.max(18, Math.min(props.width - 18, props.width * (1 - count / shops.length))),
@@ -126,7 +126,7 @@ function Picture(props: PictureProps<Street>) {
           size={isNarrow ? 13 : 16}
         />
       )}
-      {isPlanning && !isNarrow && (
+      {dialFor("crack") && !isNarrow && (
         <Chip
           x={x < 160 ? x + 80 : x - 80}
           y={top - 22}

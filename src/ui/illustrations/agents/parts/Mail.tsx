@@ -28,6 +28,8 @@ const GROUPS = [
 ] as const;
 /** The indexes of the award's options. */
 const [DROP, DUPLICATE, DELAY] = [1, 2, 3];
+/** A group grows by at most this factor to fill the room that locked groups leave. */
+const MAX_STRETCH = 2;
 
 function choiceFor(group: number, plan: readonly number[] | undefined) {
   const chosen = plan?.[group] ?? 0;
@@ -51,18 +53,25 @@ export const describeMail = (plan: readonly number[]): string =>
   GROUPS.map(({ title }, group) => `${title}: ${fateOf(group, plan)}.`).join(" ");
 
 export function Mail({ width, height }: { readonly width: number; readonly height: number }) {
-  const { plan } = useEnvironment();
+  const { plan, actionOn } = useEnvironment();
   const isWide = width > 500;
   const size = isWide ? 48 : 26;
   // The groups take these fractions of the table, because a report has a longer name than a bid.
   const edges = isWide ? [0, 0.2, 0.68, 1] : [0, 0.145, 0.78, 1];
-  return GROUPS.map(({ title, short, hue, drops }, group) => {
+  // The questions unlock from left to right, and the unlocked groups are centered.
+  const unlocked = GROUPS.filter(({ drops }) =>
+    Object.keys(drops).some((label) => actionOn({ type: "choice", label })),
+  );
+  const used = edges[unlocked.length]!;
+  const scale = width * Math.min(MAX_STRETCH, 1 / used);
+  const left = (width - scale * used) / 2;
+  return unlocked.map(({ title, short, hue, drops }, group) => {
     const { chosen, isMissed } = choiceFor(group, plan);
-    const span = width * (edges[group + 1]! - edges[group]!) - (isWide ? 8 : 2);
+    const span = scale * (edges[group + 1]! - edges[group]!) - (isWide ? 8 : 2);
     const letters = Object.entries<readonly number[]>(drops);
     const pitch = span / letters.length;
     return (
-      <At key={title} x={width * edges[group]!}>
+      <At key={title} x={left + scale * edges[group]!}>
         <Panel x={0} y={0} width={span} height={height} />
         <Text
           x={span / 2}

@@ -15,8 +15,7 @@ export function plannedVotes(
   };
   const accomplice = lieutenants.find(({ isTraitor }) => isTraitor)?.id;
   const truth = orderTo(accomplice);
-  if (!truth) return [];
-  // These match the third question in final-challenge.md: Reversed, Split, Scare Eli, and Lure Eli.
+  // These match the first question in final-challenge.md: Reversed, Split, Scare Eli, and Lure Eli.
   const reports = [
     truth === "attack" ? "retreat" : "attack",
     ["g1", "g3", "g5"].includes(id) ? "attack" : "retreat",
@@ -25,6 +24,6 @@ export function plannedVotes(
   ] as const;
   return lieutenants.map(({ id: from }) => ({
     from: from === id ? commander.id : from,
-    plan: from === accomplice ? reports[plan[2]!]! : orderTo(from),
+    plan: from === accomplice ? reports[plan[0]!]! : orderTo(from),
   }));
 }

@@ -49,7 +49,7 @@ export function TtlBar({ width, size }: { readonly width: number; readonly size:
 
 type Plan = Pick<Cafeteria, "policy" | "onMiss">;
 
-/** Draws a sign for each rule, at the two sides of the floor. */
+/** Draws a sign for each unlocked rule, at the two sides of the floor. */
 export function Signs({
   facts,
   width,
@@ -59,12 +59,13 @@ export function Signs({
   readonly width: number;
   readonly y: number;
 }) {
+  const { actionOn } = useEnvironment();
   const isWide = width > 500;
   const [half, tall, size] = isWide ? [96, 70, 17] : [48, 50, 13];
   const signs = [
     { label: "miss", title: "On a miss", rule: facts.onMiss, x: half + size - 6 },
     { label: "policy", title: "On a write", rule: facts.policy, x: width - half - size + 6 },
-  ];
+  ].filter(({ label }) => actionOn({ type: "choice", label }));
   const area = { x: -half, y: -tall / 2, width: 2 * half, height: tall };
   return signs.map(({ label, title, rule, x }) => (
     <At key={label} x={x} y={y}>
@@ -88,7 +89,7 @@ interface RulesProps {
   readonly writer: Point;
 }
 
-/** Draws the two signs on the floor, with a write's two steps between them. */
+/** Draws the signs on the floor, with a write's two steps between them. */
 export function Rules({ facts, width, corner: [edge, floor], writer }: RulesProps) {
   const { policy } = facts;
   const size = width > 500 ? 17 : 13;

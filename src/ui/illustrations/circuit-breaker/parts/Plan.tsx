@@ -1,4 +1,4 @@
-/** The final challenge's controls: a request's attempts as envelopes, and a button for each defense. */
+/** The final challenge's controls: a request's attempts as envelopes, and a button for each unlocked defense. */
 import type { Store } from "../../../../protocols/circuit-breaker/store.ts";
 import {
   At,
@@ -7,6 +7,7 @@ import {
   Envelope,
   Handle,
   Text,
+  useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { hueFor, SECOND } from "./Charts.tsx";
@@ -17,18 +18,19 @@ const PLACES = 8;
 
 /** Draws the controls below the origin, as a panel or as a single line. */
 export function Plan({ facts: { retries, clients, config }, width, height }: PictureProps<Store>) {
+  const { actionOn } = useEnvironment();
   const { breaker, budget } = clients[0]!;
   const isPanel = height > DEMAND;
   const [button, size] = width > 500 ? [130, 17] : [94, 13];
   const left = isPanel ? 12 : 5.4 * size;
-  const pitch = (width - 2 * button - 26 - left) / PLACES;
   const row = isPanel ? 0.12 * height : 0;
   const tall = isPanel ? height - 24 : height - 3;
   const openTime = `${config.sleepWindow / SECOND} s`;
   const defenses = [
-    { label: "Breaker", emblem: "high-voltage", isOn: breaker !== null, value: openTime },
     { label: "Budget", emblem: "coin", isOn: budget !== null, value: "on" },
-  ];
+    { label: "Breaker", emblem: "high-voltage", isOn: breaker !== null, value: openTime },
+  ].filter(({ label }) => actionOn({ type: "choice", label }));
+  const pitch = (width - defenses.length * button - 26 - left) / PLACES;
   return (
     <At y={height / 2 + (isPanel ? 0 : 3)}>
       <Text x={12} y={-2 * row} anchor="start" size={size} text={attemptsLabel(retries, isPanel)} />
@@ -45,7 +47,7 @@ export function Plan({ facts: { retries, clients, config }, width, height }: Pic
         ))}
       </g>
       {defenses.map(({ label, emblem, isOn, value }, i) => (
-        <At key={label} x={width - 4 - (1.5 - i) * (button + 6)}>
+        <At key={label} x={width - 4 - (defenses.length - 0.5 - i) * (button + 6)}>
           <Clickable
             subject={{ type: "choice", label }}
             x={-button / 2}

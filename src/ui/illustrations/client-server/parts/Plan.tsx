@@ -16,7 +16,7 @@ import { Note } from "./props.tsx";
 /** The load that one person in the crowd stands for. */
 const PERSON = 0.1;
 
-/** The options of the second question in final-challenge.md. */
+/** The options of the first question in final-challenge.md. */
 const RETRIED = ["nothing", "purchases", "lookups", "everything"];
 
 interface Props {
@@ -28,11 +28,11 @@ interface Props {
 export function TimeoutBar({ width, isWide }: Props) {
   const { dialFor, plan } = useEnvironment();
   const dial = dialFor("set timeout");
-  const retried = RETRIED[plan?.[1] ?? 0]!;
-  if (!dial) return null;
+  const retried = RETRIED[plan?.[0] ?? 0]!;
   const [height, button, size] = isWide ? [116, 128, 18] : [84, 84, 13];
   const [start, end, y] = [3.2 * size, width - button - 26, 0.62 * height];
-  const xOf = (timeout: number) => start + (end - start) * Math.sqrt(timeout / dial.stops.at(-1)!);
+  const xOf = (timeout: number) =>
+    start + (end - start) * Math.sqrt(timeout / (dial?.stops.at(-1) ?? timeout));
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
@@ -40,15 +40,29 @@ export function TimeoutBar({ width, isWide }: Props) {
         x={0.8 * size}
         y={0.24 * height}
         anchor="start"
-        text={`Wait ${dial.format(dial.value)}${isWide ? " for a response" : ""}, then…`}
+        text={
+          dial
+            ? `Wait ${dial.format(dial.value)}${isWide ? " for a response" : ""}, then…`
+            : "After a timeout…"
+        }
         size={size}
       />
-      <path d={`M${start} ${y} H${end}`} strokeWidth={12} style={{ stroke: tint("orange") }} />
-      <path
-        d={`M${start} ${y} H${xOf(dial.value)}`}
-        strokeWidth={12}
-        style={{ stroke: color("orange") }}
-      />
+      {dial ? (
+        <>
+          <path d={`M${start} ${y} H${end}`} strokeWidth={12} style={{ stroke: tint("orange") }} />
+          <path
+            d={`M${start} ${y} H${xOf(dial.value)}`}
+            strokeWidth={12}
+            style={{ stroke: color("orange") }}
+          />
+        </>
+      ) : (
+        <path
+          d={`M${start + size} ${y} H${end} m-9 -7 l9 7 l-9 7`}
+          strokeWidth={2}
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      )}
       <At x={2 * size} y={y}>
         <Note size={2.4 * size} isRetry={false} />
       </At>

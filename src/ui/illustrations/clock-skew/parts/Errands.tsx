@@ -1,14 +1,5 @@
 /** Bob's plan in the final challenge: where he checks the price, and where he saves the new one. */
-import {
-  Arrow,
-  Chip,
-  color,
-  Handle,
-  hueOf,
-  SURFACE,
-  Text,
-  useEnvironment,
-} from "../../kit/index.ts";
+import { Arrow, Chip, color, Handle, hueOf, SURFACE, useEnvironment } from "../../kit/index.ts";
 
 /** The shops that Bob checks, for each option in final-challenge.md: nowhere, at A, at B, and at both. */
 const CHECKED: readonly (readonly number[])[] = [[], [0], [1], [0, 1]];
@@ -23,50 +14,34 @@ interface ErrandsProps {
 }
 
 export function Errands({ xs, ground, curb, width }: ErrandsProps) {
-  const { isPlanning, plan } = useEnvironment();
+  const { isPlanning, plan, actionOn, dialFor } = useEnvironment();
   if (!isPlanning || !plan) return null;
   const [checked, chosen] = [CHECKED[plan[1]!]!, plan[2]!];
   const [y, size, hue] = [curb - 46, width > 500 ? 17 : 13, hueOf("$800")];
-  // These match the last question in final-challenge.md: at A, at B, and at B a second later.
-  const spots = [xs[0]!, xs[1]! - 36, width - 3.6 * size];
-  const x = spots[chosen]!;
+  const [x, other] = [xs[chosen]!, xs[1 - chosen]!];
   return (
     <>
-      {xs.map((shopX, i) => (
-        <Chip
-          key={i}
-          x={shopX}
-          y={ground + 20}
-          text={`Check first: ${checked.includes(i) ? "yes" : "no"}`}
-          look={checked.includes(i) ? "solid" : "open"}
-          hue="blue"
-          size={size}
-        />
-      ))}
-      {spots.map((spot) => (
+      {actionOn({ type: "node", id: "n1" }) &&
+        xs.map((shopX, i) => (
+          <Chip
+            key={i}
+            x={shopX}
+            y={ground + 20}
+            text={`Check first: ${checked.includes(i) ? "yes" : "no"}`}
+            look={checked.includes(i) ? "solid" : "open"}
+            hue="blue"
+            size={size}
+          />
+        ))}
+      {dialFor("save") && (
         <circle
-          key={spot}
-          cx={spot}
+          cx={other}
           cy={y}
           r={11}
           strokeWidth={2}
           strokeDasharray="4 4"
           style={{ fill: SURFACE, stroke: color("blue") }}
         />
-      ))}
-      {spots.map(
-        (spot, i) =>
-          i !== chosen &&
-          width > 500 && (
-            <Text
-              key={spot}
-              x={spot}
-              y={y + 27}
-              text={["at A", "at B", "B, 1 s later"][i]!}
-              size={14}
-              hue="blue"
-            />
-          ),
       )}
       <Arrow
         from={[width * (chosen === 0 ? 0.46 : 0.54), y]}
@@ -79,12 +54,12 @@ export function Errands({ xs, ground, curb, width }: ErrandsProps) {
       <Chip
         x={x}
         y={y + 29}
-        text={["Save at A", "Save at B", "B, 1 s later"][chosen]!}
+        text={chosen === 0 ? "Save at A" : "Save at B"}
         hue={hue}
         look="solid"
         size={size}
       />
-      <Handle setting="save" at={(i) => [spots[i]!, y]} isBare />
+      <Handle setting="save" at={(i) => [xs[i]!, y]} isBare />
     </>
   );
 }

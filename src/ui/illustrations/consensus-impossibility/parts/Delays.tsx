@@ -1,4 +1,4 @@
-/** This file draws the final challenge's plan: an arrow for each link, with a snail on the delayed ones. */
+/** This file draws the final challenge's plan: an arrow for each link that can be delayed, with a snail on the delayed ones. */
 import type { Inboxes } from "../../../../protocols/consensus-impossibility/mountain.ts";
 import { along, Arrow, At, Clickable, Emblem, SURFACE, useEnvironment } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
@@ -8,11 +8,16 @@ import { hueFor, Token } from "./Places.tsx";
 const SLOW = 150_000;
 
 export function Delays({ hikers, links, layout }: Inboxes & { readonly layout: Layout }) {
-  const { nameOf } = useEnvironment();
+  const { actionOn, nameOf } = useEnvironment();
   const indexOf = (id: string) => hikers.findIndex((one) => one.id === id);
   const half = 0.78 * layout.row;
   const bend = half + 4;
   return links.map((link) => {
+    const subject = {
+      type: "choice",
+      label: `${nameOf(link.from)} to ${nameOf(link.to)}`,
+    } as const;
+    if (!actionOn(subject)) return null;
     const [from, to] = [layout.hikers[indexOf(link.from)]!, layout.hikers[indexOf(link.to)]!];
     const { value } = hikers[indexOf(link.from)]!;
     const [x, y] = along(from, to, from[1] > to[1] ? 0.5 : from[1] < to[1] ? 0.62 : 0.37, bend);
@@ -29,10 +34,7 @@ export function Delays({ hikers, links, layout }: Inboxes & { readonly layout: L
         />
         <At x={x} y={y}>
           <rect {...area} rx={10} style={{ fill: SURFACE }} />
-          <Clickable
-            subject={{ type: "choice", label: `${nameOf(link.from)} to ${nameOf(link.to)}` }}
-            {...area}
-          >
+          <Clickable subject={subject} {...area}>
             {isSlow ? (
               <Emblem name="snail" size={1.7 * half} />
             ) : (

@@ -104,7 +104,7 @@ export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, rea
 }
 
 /** The longest average wait that the final challenge allows, in µs. */
-const SLOW_READ = 350_000;
+const SLOW_READ = 300_000;
 
 /** Makes a reaction say how long the latest request took, in the final challenge's round about the menu. */
 export function withWait(

@@ -16,17 +16,18 @@ interface SyncProps {
   readonly isWide: boolean;
 }
 
-/** Draws the control while the plan can change. The origin is its top center. */
+/** Draws the control while its question is unlocked and the plan can change. The origin is its top center. */
 export function Sync({ sync: { name, question, title, emblem }, isWide }: SyncProps) {
-  const { isPlanning, plan } = useEnvironment();
-  if (!isPlanning) return null;
+  const { actionOn, plan } = useEnvironment();
+  const subject = { type: "choice", label: name } as const;
+  if (!actionOn(subject)) return null;
   const option = plan?.[question] ?? 0;
   const half = isWide ? 70 : 52;
   const area = { x: -half, y: 0, width: 2 * half, height: 52 };
   return (
     <>
       <Panel {...area} />
-      <Clickable subject={{ type: "choice", label: name }} {...area}>
+      <Clickable subject={subject} {...area}>
         <Text y={13} text={`Sync ${title}`} size={isWide ? 16 : 13} />
         <Emblem name={emblem} x={-28} y={36} size={22} />
         <Text x={14} y={37} text={TIMES[option]!} size={17} hue={option > 0 ? "blue" : "gray"} />

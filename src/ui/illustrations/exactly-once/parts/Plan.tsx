@@ -1,6 +1,6 @@
 /** The parts of the street that show the learner's plan in the final challenge. */
 import type { Customer, Street } from "../../../../protocols/exactly-once/street.ts";
-import { At, Chip, color, Envelope, Handle, Text, tint } from "../../kit/index.ts";
+import { At, Chip, color, Envelope, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
 
 interface PlanProps {
   readonly facts: Street;
@@ -10,14 +10,17 @@ interface PlanProps {
 /** The longest timeout that final-challenge.md offers, in µs. */
 const LONGEST = 1_500_000;
 
-/** Draws the retry timeout as a bar that is centered on y = 0. */
+/** Draws the retry timeout, centered on y = 0. It has a bar only while the learner can change it. */
 export function TimeoutBar({ facts: { timeout, customers }, width }: PlanProps) {
+  const { dialFor } = useEnvironment();
   const [left, size] = width > 500 ? [190, 17] : [140, 13];
   const xOf = (span: number): number => left + ((width - left - 24) * span) / LONGEST;
   if (customers[0]!.givesUp) return <Text x={width / 2} text="No retries" size={size} />;
+  const text = `Retry after ${timeout / 1e6} s`;
+  if (!dialFor("set resend")) return <Text x={width / 2} text={text} size={size} />;
   return (
     <>
-      <Text x={left - 8} anchor="end" text={`Retry after ${timeout / 1e6} s`} size={size} />
+      <Text x={left - 8} anchor="end" text={text} size={size} />
       <rect
         x={left}
         y={-8}

@@ -11,7 +11,7 @@ const STARTS = [
 const TIMINGS = ["early", "spread", "late"];
 /** Bo sends one heartbeat at each of these seconds. */
 const BEATS = Array.from({ length: 29 }, (_, i) => i + 1);
-/** The most heartbeats that a plan can destroy, which matches the first round's check. */
+/** The most heartbeats that a plan can destroy, which matches the second round's check. */
 export const BUDGET = 6;
 
 function forecastOf(plan: readonly number[] | undefined) {
@@ -31,7 +31,7 @@ export function describeOutages(plan: readonly number[]): string {
 }
 
 export function Outages({ width, height }: { readonly width: number; readonly height: number }) {
-  const { plan } = useEnvironment();
+  const { plan, dialFor } = useEnvironment();
   const isWide = width > 500;
   const [pitch, size] = [width / 30, isWide ? 17 : 13];
   const { storms, total, timing } = forecastOf(plan);
@@ -39,21 +39,26 @@ export function Outages({ width, height }: { readonly width: number; readonly he
   return (
     <>
       <rect width={width} height={height} style={{ fill: SCENERY.paper }} />
-      <Text
-        x={6 * pitch - 18}
-        y={top}
-        anchor="end"
-        text={`${isWide ? "When: " : ""}${timing}`}
-        size={isWide ? 15 : 13}
-      />
-      <Chip
-        x={width - 6}
-        y={top}
-        anchor="end"
-        text={`${total} of ${BUDGET}${isWide ? " heartbeats" : ""}`}
-        hue={total > BUDGET ? "bad" : "purple"}
-        size={size}
-      />
+      {dialFor("timing") && (
+        <Text
+          x={6 * pitch - 18}
+          y={top}
+          anchor="end"
+          text={`${isWide ? "When: " : ""}${timing}`}
+          size={isWide ? 15 : 13}
+        />
+      )}
+      {/* The limit arrives in the round that unlocks storm 2. */}
+      {dialFor("storm 2") && (
+        <Chip
+          x={width - 6}
+          y={top}
+          anchor="end"
+          text={`${total} of ${BUDGET}${isWide ? " heartbeats" : ""}`}
+          hue={total > BUDGET ? "bad" : "purple"}
+          size={size}
+        />
+      )}
       {storms.map(({ start, setting, length }, i) => (
         <At key={setting} x={(start - 0.5) * pitch}>
           <rect
@@ -74,6 +79,7 @@ export function Outages({ width, height }: { readonly width: number; readonly he
             y={0.91 * height}
             text={isWide ? `Storm ${i + 1}: ${length} ♥` : `${length} ♥`}
             size={13}
+            hue={dialFor(setting) ? "blue" : "gray"}
           />
           <Handle setting={setting} at={(extra) => [(extra + 1) * pitch, grips]} />
         </At>

@@ -34,17 +34,22 @@ export const describePlaybook = (plan: readonly number[]): string =>
   }).join(" ");
 
 function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: boolean }) {
-  const { plan = [] } = useEnvironment();
+  const { plan = [], dialFor } = useEnvironment();
   const { mode, count } = choicesFor(half, plan);
   const [modeSetting, peersSetting] = [`${half} mode`, `${half} fan-out`];
+  const [hasMode, hasPeers] = [dialFor(modeSetting) !== null, dialFor(peersSetting) !== null];
   const [width, height, size, font] = isWide ? [210, 232, 30, 17] : [114, 172, 18, 13];
-  const [toggle, phone, row, slider] = isWide ? [60, 117, 185, 216] : [50, 92, 130, 158];
+  // The panel closes up around a control that is still locked.
+  const lift = hasMode ? 0 : isWide ? 44 : 38;
+  const [toggle, phone, row, slider] = isWide
+    ? [60 - lift, 117 - lift, 185 - lift, 216 - lift]
+    : [50 - lift, 92 - lift, 130 - lift, 158 - lift];
   const pitch = width / 5.6;
   const modeAt = (i: number) => 0.32 * width * (i - 1);
   const peersAt = (i: number) => (FAN_OUTS[i]! - 3) * pitch;
   return (
-    <At y={-height / 2}>
-      <Panel x={-width / 2} y={0} width={width} height={height} />
+    <At y={(lift - height) / 2}>
+      <Panel x={-width / 2} y={0} width={width} height={hasPeers ? height - lift : row + 10} />
       <Text y={font} text={`${half} half`} size={font} />
       <Text
         y={toggle + 1.6 * font}
@@ -68,27 +73,29 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
           </At>
         );
       })}
-      {FAN_OUTS.map((peers, i) => (
-        <Text
-          key={peers}
-          x={peersAt(i)}
-          y={slider - 21}
-          text={`${peers}`}
-          size={13}
-          hue={peers === count ? "blue" : "gray"}
-        />
-      ))}
+      {hasPeers &&
+        FAN_OUTS.map((peers, i) => (
+          <Text
+            key={peers}
+            x={peersAt(i)}
+            y={slider - 21}
+            text={`${peers}`}
+            size={13}
+            hue={peers === count ? "blue" : "gray"}
+          />
+        ))}
       <Handle setting={peersSetting} at={(i) => [peersAt(i), slider]} />
-      {MODES.map(({ name }, i) => (
-        <Text
-          key={name}
-          x={modeAt(i)}
-          y={toggle - 21}
-          text={isWide && name === "both" ? "push-pull" : name}
-          size={13}
-          hue={name === mode.name ? "blue" : "gray"}
-        />
-      ))}
+      {hasMode &&
+        MODES.map(({ name }, i) => (
+          <Text
+            key={name}
+            x={modeAt(i)}
+            y={toggle - 21}
+            text={isWide && name === "both" ? "push-pull" : name}
+            size={13}
+            hue={name === mode.name ? "blue" : "gray"}
+          />
+        ))}
       <Handle setting={modeSetting} at={(i) => [modeAt(i), toggle]} />
     </At>
   );

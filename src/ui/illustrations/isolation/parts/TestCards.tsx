@@ -20,7 +20,7 @@ interface TestCardsProps {
 }
 
 export function TestCards({ tests, width, height }: TestCardsProps) {
-  const { plan, isPlanning } = useEnvironment();
+  const { plan, isPlanning, actionOn } = useEnvironment();
   const step = width / tests.length;
   const isNarrow = width < 500;
   const size = isNarrow ? 13 : 15;
@@ -28,9 +28,22 @@ export function TestCards({ tests, width, height }: TestCardsProps) {
   const box = { x: 3 - step / 2, y: 6, width: step - 6, height: height - 12 };
   return tests.map(({ ann, choices, result, isAnomaly }, i) => {
     const bob = choices[plan?.[i] ?? 0];
+    const subject = { type: "choice", label: ann } as const;
+    // A job is only a caption if it has no test and the learner can't add one.
+    if (!bob && !actionOn(subject))
+      return (
+        <Text
+          key={ann}
+          x={step * (i + 0.5)}
+          y={height / 2}
+          text={`ann ${labelOf(ann)}\nalone`}
+          hue="gray"
+          size={size}
+        />
+      );
     return (
       <At key={ann} x={step * (i + 0.5)}>
-        <Clickable subject={{ type: "choice", label: ann }} {...box}>
+        <Clickable subject={subject} {...box}>
           <Panel {...box} hue={bob ? HUES[1] : "gray"} />
           <Text y={0.24 * height} text={`ann ${labelOf(ann)}`} hue={HUES[0]} size={size} />
           <Text

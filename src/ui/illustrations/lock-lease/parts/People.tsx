@@ -158,7 +158,7 @@ interface PassengerProps extends Scene {
 
 /** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
 export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
-  const { isForChild, nodeOf, you } = useEnvironment();
+  const { isForChild, isChallenge, nodeOf, you } = useEnvironment();
   const { id, status, token, countdown, seat } = rider;
   if (isHidden)
     return (
@@ -225,13 +225,15 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
   const complaint = isDouble ? protest : isStuck && "Any day now…";
   const words = isRival ? claim : canComplain && complaint;
   const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
+  // The final challenge puts a sticker in the area's top right corner, which must clear the client's face.
+  const margin = isChallenge ? 13 : 0;
   return (
     <Clickable
       subject={{ type: "node", id }}
       x={-0.5 * size}
-      y={-0.56 * size}
-      width={size}
-      height={1.1 * size}
+      y={-0.56 * size - margin}
+      width={size + margin}
+      height={1.1 * size + margin}
     >
       {isStuck && status === "up" && !facts.isLab && <Cobweb size={size} />}
       <At opacity={status === "crashed" ? 0.45 : 1}>

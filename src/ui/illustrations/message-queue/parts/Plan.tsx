@@ -3,7 +3,7 @@ import type { Mailroom } from "../../../../protocols/message-queue/mailroom.ts";
 import { color, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
 
 /** The longest visibility timeout that final-challenge.md offers, in µs. */
-const LONGEST = 7e6;
+const LONGEST = 8e6;
 
 /** Draws the visibility timeout as a labeled bar that starts at the origin. */
 export function TimeoutBar({

@@ -70,8 +70,8 @@ export function ClusterSize({
   edge,
   yOf,
 }: Column & { readonly count: number; readonly x: number; readonly edge: number }) {
-  const { isPlanning } = useEnvironment();
-  if (!isPlanning) return null;
+  const { isPlanning, dialFor } = useEnvironment();
+  if (!isPlanning || !dialFor("set servers")) return null;
   return (
     <>
       {Array.from({ length: MOST_SERVERS - count }, (_, i) => (

@@ -16,7 +16,7 @@ export const describeScheme = (plan: readonly number[]): string =>
   `web waits up to ${PAY.timeout} s for pay, which waits up to ${BANK.timeout} s for bank. You delay the response from pay by ${delayOf("pay", plan)} s, and from bank by ${delayOf("bank", plan)} s.`;
 
 export function Scheme({ width, height }: { readonly width: number; readonly height: number }) {
-  const { plan } = useEnvironment();
+  const { plan, dialFor } = useEnvironment();
   const size = width > 450 ? 16 : 13;
   const xOf = (seconds: number) => 16 + ((width - 32) * seconds) / LENGTH;
   // Payments responds when it hears from Bank or gives up, so Web waits through that delay too.
@@ -24,7 +24,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
   const calls = [
     { caller: "web", id: "pay", start: PAY.usual + inherited, timeout: PAY.timeout },
     { caller: "pay", id: "bank", start: BANK.usual, timeout: BANK.timeout },
-  ];
+  ].filter(({ id }) => dialFor(`${id}-delay`));
   return (
     <>
       <Paper width={width} height={height} />
@@ -33,7 +33,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
         const hue = end > timeout ? "bad" : "gray";
         const bar = { y: -size, height: 2 * size, rx: 4 };
         return (
-          <At key={id} y={height * (0.29 + 0.48 * i)}>
+          <At key={id} y={height * (0.53 + 0.48 * (i - (calls.length - 1) / 2))}>
             <Text
               x={16}
               y={-1.9 * size}

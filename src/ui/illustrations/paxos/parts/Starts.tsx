@@ -6,7 +6,7 @@ import { At, Chip, Handle, hueOf, Text, useEnvironment } from "../../kit/index.t
  * final-challenge.md, where the starts range from 1 s to 1.9 s, and a phase is two 100 ms trips and a 200 ms disk write.
  */
 const [START, LENGTH, PHASE] = [1_000_000, 1_700_000, 400_000];
-/** The start time of each of the plan's options. */
+/** The start time of each option of the plan's first two questions, which are Alice's and Bob's. */
 const STARTS = [1_000_000, 1_150_000, 1_300_000, 1_600_000, 1_900_000];
 const PROPOSERS = [
   { id: "p1", fruit: "fig" },
@@ -14,13 +14,13 @@ const PROPOSERS = [
 ];
 
 export function Starts({ width, height }: Record<"width" | "height", number>) {
-  const { dialFor } = useEnvironment();
+  const { dialFor, plan } = useEnvironment();
   const isWide = width > 500;
   const [left, size] = isWide ? [140, 16] : [106, 13];
   const scale = (width - left - 8) / LENGTH;
   const xOf = (time: number) => left + (time - START) * scale;
   return PROPOSERS.map(({ id, fruit }, i) => {
-    const start = STARTS[dialFor(`start ${id}`)?.value ?? 0]!;
+    const start = STARTS[plan?.[i] ?? 0]!;
     return (
       <At key={id} y={height * (0.27 + 0.46 * i)}>
         <Text
@@ -29,12 +29,14 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
           text={`${id}: ${start / 1_000_000} s\nballot ${i + 1}`}
           size={size}
         />
-        <path
-          d={`M${left} 0 H${width - 8}`}
-          strokeWidth={2}
-          strokeDasharray="2 6"
-          style={{ stroke: "var(--act)" }}
-        />
+        {dialFor(`start ${id}`) && (
+          <path
+            d={`M${left} 0 H${width - 8}`}
+            strokeWidth={2}
+            strokeDasharray="2 6"
+            style={{ stroke: "var(--act)" }}
+          />
+        )}
         {["prepare", "accept"].map((text, k) => (
           <Chip
             key={text}

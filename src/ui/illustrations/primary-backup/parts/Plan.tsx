@@ -14,13 +14,15 @@ interface PlanProps {
   readonly row: (i: number) => number;
 }
 
-/** Draws a strip for each photo, which the learner pulls down over the albums. The origin is their left edge. */
+/** Draws a strip for each unlocked photo, which the learner pulls down over the albums. The origin is their left edge. */
 export function Plan({ width, height, row }: PlanProps) {
-  const { plan } = useEnvironment();
+  const { plan, dialFor } = useEnvironment();
   const { xOf, size } = slotsOf(width, height, PLANNED.length + 1);
   const top = row(0) - height / 2 + 8;
   const endOf = (backups: number) => row(backups) + height / 2 - 3;
   return PLANNED.map((photo, i) => {
+    const setting = `copies ${photo}`;
+    if (!dialFor(setting)) return null;
     const backups = plan?.[i] ?? 0;
     return (
       <At key={photo} x={xOf(i + 1)}>
@@ -51,7 +53,7 @@ export function Plan({ width, height, row }: PlanProps) {
             weight={500}
           />
         )}
-        <Handle setting={`copies ${photo}`} at={(count) => [0, endOf(count)]} isBare />
+        <Handle setting={setting} at={(count) => [0, endOf(count)]} isBare />
       </At>
     );
   });

@@ -87,7 +87,8 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isPlain = isRush(facts);
   const entries = shelf.entries.filter(({ offset }) => !isPlain || offset >= flags[0]!.offset - 1);
   const isWide = width > 500;
-  const { isForChild, isChallenge, isPlanning = false, you } = useEnvironment();
+  const { isForChild, isChallenge, isPlanning = false, you, dialFor } = useEnvironment();
+  const isPlanningRush = isPlanning && dialFor("set batch") !== null;
   // The final challenge asks for an empty backlog.
   const tolerated = isChallenge ? 0 : 5;
   // The first scene comes before logs and flags, and the second comes before partitions.
@@ -203,7 +204,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         </At>
       )}
-      {(isPlanning || (batch > 1 && (lag > 0 || isPlain))) &&
+      {(isPlanningRush || (batch > 1 && (lag > 0 || isPlain))) &&
         committed + batch <= first + SLOTS && (
           <Explained as="Batch: events that are fetched and committed together">
             <rect
@@ -313,7 +314,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           />
         </At>
       ))}
-      {isPlanning && (isWide || batch > 1) && (
+      {isPlanningRush && (isWide || batch > 1) && (
         <Text
           x={left + 8}
           y={floor - tall / 2}
@@ -322,12 +323,12 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           size={size}
         />
       )}
-      {isPlanning && (
+      {isPlanningRush && (
         <At x={xAt(MAX_BATCH) + 4} y={floor - tall / 2}>
           <Shoppers partition={partition} partitions={shelves.length} pitch={pitch - 2} />
         </At>
       )}
-      {isPlanning && partition === 0 && (
+      {isPlanningRush && partition === 0 && (
         <Handle setting="set batch" at={(count) => [xAt(count), floor - tall / 2 + 3]} isBare />
       )}
       {focus === "stalls" && !customer && overflow > 0 && (

@@ -1,10 +1,8 @@
-/** The final challenge's plan: a bar for the timeout, and one for the lease that it allows. */
-import { At, Chip, color, Handle, SCENERY, Text, tint, useEnvironment } from "../../kit/index.ts";
+/** This file draws the final challenge's plan as a bar for a promise, which lasts one timeout, and a bar for the lease. */
+import { At, color, Handle, SCENERY, Text, tint } from "../../kit/index.ts";
 
 /** The longest bar that fits, in simulated µs. */
 const SPAN = 7.2e6;
-/** The options of the first question in final-challenge.md. */
-const MODES = ["Anyone", "Leader", "ReadIndex", "Lease"];
 
 interface PlanBarsProps {
   readonly lease: number;
@@ -14,12 +12,11 @@ interface PlanBarsProps {
 }
 
 export function PlanBars({ lease, timeout, width, height }: PlanBarsProps) {
-  const mode = MODES[useEnvironment().plan?.[0] ?? -1];
   const [left, size, thickness] = width > 500 ? [92, 16, 32] : [66, 13, 22];
   const xOf = (length: number) => left + ((width - left - 12) * length) / SPAN;
   const bars = [
     { name: "lease", length: lease, hue: "orange", y: 0.28 * height },
-    { name: "timeout", length: timeout, hue: "blue", y: 0.7 * height },
+    { name: "promise", length: timeout, hue: "blue", y: 0.7 * height },
   ] as const;
   return (
     <>
@@ -47,7 +44,6 @@ export function PlanBars({ lease, timeout, width, height }: PlanBarsProps) {
           />
         </At>
       ))}
-      {mode && width > 500 && <Chip x={205} y={274} text={`Read mode: ${mode}`} hue="blue" />}
       <Handle setting="set election-timeout" at={(value) => [xOf(value), bars[1].y]} isBare />
     </>
   );

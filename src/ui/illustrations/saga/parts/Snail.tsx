@@ -1,7 +1,7 @@
 import { along, Chip, Emblem, Handle, Text, useEnvironment, type Point } from "../../kit/index.ts";
 
-/** The service that each option of the first question in final-challenge.md slows down. */
-export const SLOWED = ["flight", "hotel", "car"];
+/** The service whose request is duplicated by each option of the second question in final-challenge.md. */
+export const COPIED = [null, "flight", "hotel"];
 
 interface SnailProps {
   readonly from: Point;
@@ -9,12 +9,11 @@ interface SnailProps {
   readonly hasLabel: boolean;
 }
 
-/** Draws the final challenge's slow request on its wire. The slower it is, the longer its trail from the agent. */
+/** Draws the final challenge's slow copy on its wire. The slower it is, the longer its trail from the agent. */
 export function Snail({ from, to, hasLabel }: SnailProps) {
   const dial = useEnvironment().dialFor("snail");
-  if (!dial) return null;
   const at = (option: number): Point => along(from, to, 0.3 + 0.19 * option);
-  const [x, y] = at(dial.value);
+  const [x, y] = at(dial?.value ?? 0);
   return (
     <>
       <Emblem name="snail" x={x - 35} y={y - 4} size={44} />
@@ -24,7 +23,7 @@ export function Snail({ from, to, hasLabel }: SnailProps) {
           // The label stays above the sticker on the service's corner.
           y={Math.min(y, to[1] - 58)}
           anchor="start"
-          text={`takes ${dial.format(dial.value)}`}
+          text={dial ? dial.format(dial.value) : "Slow copy"}
           hue="orange"
         />
       )}
@@ -36,18 +35,13 @@ export function Snail({ from, to, hasLabel }: SnailProps) {
 /** Draws the snail on the road, because a phone's wires are too short for it. */
 export function RoadSnail({ service, y }: { readonly service: string; readonly y: number }) {
   const dial = useEnvironment().dialFor("snail");
-  if (!dial) return null;
   const at = (option: number): Point => [200 + 70 * option, y];
+  const when = dial ? `\n${dial.format(dial.value).toLowerCase()}` : "";
   return (
     <>
-      <Text
-        x={68}
-        y={y}
-        text={`${service}’s request\ntakes ${dial.format(dial.value)}`}
-        size={14}
-      />
+      <Text x={68} y={y} text={`Copy to ${service}${when}`} size={14} />
       <Handle setting="snail" at={at} />
-      <Emblem name="snail" x={at(dial.value)[0] - 31} y={y - 4} size={34} />
+      <Emblem name="snail" x={at(dial?.value ?? 0)[0] - 31} y={y - 4} size={34} />
     </>
   );
 }

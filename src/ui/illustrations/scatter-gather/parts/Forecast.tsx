@@ -31,10 +31,8 @@ export function Forecast({
   width,
   height,
 }: ForecastProps) {
-  const { nodeOf } = useEnvironment();
+  const { nodeOf, dialFor } = useEnvironment();
   const [left, size] = width > 500 ? [112, 16] : [84, 13];
-  const axis = height - 50;
-  const row = (axis - 32) / leaves.length;
   const xOf = (time: number) => left + ((width - left - 22) * Math.min(time, LENGTH)) / LENGTH;
   const tripTo = (i: number): number => {
     const { id, roundTrip } = leaves[i % leaves.length]!;
@@ -42,6 +40,9 @@ export function Forecast({
   };
   const extra = leaves.filter((_, i) => tripTo(i) > hedgeDelay).length;
   const end = deadline ?? LENGTH;
+  const hasDeadline = dialFor("set deadline-after") !== null;
+  const axis = height - (hasDeadline ? 50 : 28);
+  const row = (axis - 32) / leaves.length;
   return (
     <>
       <rect
@@ -51,13 +52,15 @@ export function Forecast({
         strokeWidth={4}
         style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
-      <rect
-        x={xOf(end)}
-        y={32}
-        width={width - 4 - xOf(end)}
-        height={axis - 32}
-        style={{ fill: tint("bad", 0.12) }}
-      />
+      {hasDeadline && (
+        <rect
+          x={xOf(end)}
+          y={32}
+          width={width - 4 - xOf(end)}
+          height={axis - 32}
+          style={{ fill: tint("bad", 0.12) }}
+        />
+      )}
       {width - xOf(end) > 6 * size && (
         <Text x={(xOf(end) + width) / 2} y={32 + row / 2} text="too late" hue="bad" size={size} />
       )}
@@ -106,7 +109,7 @@ export function Forecast({
               </Explained>
             )}
             {arrival <= end ? (
-              <Explained as="Cat: this shard’s hits beat the deadline">
+              <Explained as="Cat: this shard’s hits reach the root">
                 <Emblem name="cat-face" x={left - size} size={Math.min(0.9 * row, 1.7 * size)} />
               </Explained>
             ) : (
@@ -116,7 +119,7 @@ export function Forecast({
         );
       })}
       <path
-        d={`M${xOf(hedgeDelay)} 18 V${axis} M${xOf(end)} 32 V${axis}`}
+        d={`M${xOf(hedgeDelay)} 18 V${axis}${hasDeadline ? ` M${xOf(end)} 32 V${axis}` : ""}`}
         strokeWidth={2}
         strokeDasharray="4 4"
         style={{ stroke: EDGE }}
@@ -128,13 +131,15 @@ export function Forecast({
         text={`hedge after ${hedgeDelay / 1e3} ms${width > 500 ? `: ${extra} extra ${extra === 1 ? "query" : "queries"}` : ""}`}
         size={size}
       />
-      <Text
-        x={xOf(end) - 20}
-        y={height - 18}
-        anchor="end"
-        text={`deadline: ${seconds(end)}`}
-        size={size}
-      />
+      {hasDeadline && (
+        <Text
+          x={xOf(end) - 20}
+          y={height - 18}
+          anchor="end"
+          text={`deadline: ${seconds(end)}`}
+          size={size}
+        />
+      )}
       <Handle setting="set hedge-after" at={(time) => [xOf(time), 18]} isBare />
       <Handle setting="set deadline-after" at={(time) => [xOf(time), height - 18]} isBare />
     </>

@@ -1,4 +1,4 @@
-/** A switch for each guarantee, which the learner flips while planning the final challenge. */
+/** A switch for each unlocked guarantee, which the learner flips while planning the final challenge. */
 import {
   At,
   Clickable,
@@ -9,6 +9,7 @@ import {
   SURFACE,
   Text,
   tint,
+  useEnvironment,
 } from "../../kit/index.ts";
 import { ICONS } from "./Props.tsx";
 
@@ -27,13 +28,16 @@ interface SwitchesProps {
 }
 
 export function Switches({ guarantees, width, height }: SwitchesProps) {
+  const { actionOn } = useEnvironment();
+  const unlocked = SWITCHES.filter(({ label }) => actionOn({ type: "choice", label }));
+  const columns = unlocked.length / 2;
   const isWide = width > 500;
-  const [across, down] = [width / 2 - 10, height / 2 - 10];
+  const [across, down] = [width / columns - 10, height / 2 - 10];
   const left = isWide ? 62 : 46;
-  return SWITCHES.map(({ label, past, rule }, i) => {
+  return unlocked.map(({ label, past, rule }, i) => {
     const isOn = guarantees.includes(label.toLowerCase().replaceAll(" ", "-"));
     return (
-      <At key={label} x={5 + ((i % 2) * width) / 2} y={i < 2 ? 0 : height / 2}>
+      <At key={label} x={5 + ((i % columns) * width) / 2} y={i < columns ? 0 : height / 2}>
         <Clickable
           subject={{ type: "choice", label }}
           x={-2}

@@ -24,6 +24,12 @@ const PANDAS = Array.from({ length: 10 }, (_, i) => 420 + i);
 const ownerOf = (map: Crowd["map"], key: number): string =>
   map.find(({ low, high }) => low <= key && key <= high)?.owner ?? "s1";
 
+/** Returns the pandas' keys, or none while their question is locked. */
+function usePandas(): readonly number[] {
+  const { actionOn } = useEnvironment();
+  return actionOn({ type: "choice", label: "s1" }) ? PANDAS : [];
+}
+
 interface MapProps {
   readonly map: Crowd["map"];
   readonly width: number;
@@ -31,14 +37,15 @@ interface MapProps {
 
 /** Draws the blocks in their owners' colors, with one cut above them and one below. */
 export function Cuts({ map, width, height }: MapProps & { readonly height: number }) {
-  const { plan } = useEnvironment();
+  const { plan, dialFor } = useEnvironment();
+  const pandas = usePandas();
   const step = width / (EDGES.length - 1);
   const tall = height - 52;
   return (
     <>
       {EDGES.slice(0, -1).map((key, i) => {
         const hue = hueOfShard(ownerOf(map, key));
-        const emblem = STORM.includes(key) ? "snowflake" : PANDAS.includes(key) && "panda";
+        const emblem = STORM.includes(key) ? "snowflake" : pandas.includes(key) && "panda";
         return (
           <At key={key} x={step * (i + 0.5)} y={26}>
             <rect
@@ -63,6 +70,7 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
         );
       })}
       {RECIPIENTS.map((id, i) => {
+        if (!dialFor(`cut-${id}`)) return null;
         const xOf = (option: number) => step * EDGES.indexOf(STARTS[option]!);
         const x = xOf(plan?.[i] ?? 0);
         const start = STARTS[plan?.[i] ?? 0]!;
@@ -94,6 +102,7 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
 
 /** Draws the popular keys that a shard owns, downward from the origin. */
 export function Attractions({ map, id, width }: MapProps & { readonly id: string }) {
+  const pandas = usePandas();
   const own = (keys: readonly number[]) => keys.filter((key) => ownerOf(map, key) === id);
   return (
     <>
@@ -107,7 +116,7 @@ export function Attractions({ map, id, width }: MapProps & { readonly id: string
           />
         </Explained>
       ))}
-      {own(PANDAS).map((key, i) => (
+      {own(pandas).map((key, i) => (
         <Explained key={key} as="Panda: one of ten copies of the panda’s row">
           <Emblem
             name="panda"

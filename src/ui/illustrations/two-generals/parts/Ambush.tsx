@@ -1,4 +1,4 @@
-/** The enemy's plan in the final challenge: a timeline with a row for each round, and a slider for each general's trips. */
+/** The enemy's plan in the final challenge: a timeline with a row for each unlocked round, and a slider for each general's trips. */
 import type { Valley } from "../../../../protocols/two-generals/valley.ts";
 import {
   At,
@@ -15,18 +15,18 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 
-/** The length of the timeline, in simulated µs. It covers the longest night in final-challenge.md, which is 4.5 s. */
-const SPAN = 5_400_000;
+/** The length of the timeline, in simulated µs. It covers the longest night in final-challenge.md, which is 5 s. */
+const SPAN = 5_600_000;
 /** When the road closes, for each option of the last question in final-challenge.md. */
 const CLOSINGS = [undefined, 2_000_000, 3_200_000, 4_000_000, 4_800_000];
 /** When each round's night ends in final-challenge.md. Round n has n acks. */
-const DAWNS = [2_500_000, 3_500_000, 5_500_000];
+const DAWNS = [2_500_000, 3_500_000, 6_000_000];
 /** The longest trip that final-challenge.md offers. */
 const LONGEST = 1_600_000;
-/** The height of the roadblock's row, and the distance to each next row. */
-const [ROAD, PITCH] = [21, 23];
-/** The height of the time axis, and the seconds that it labels. */
-const [AXIS, SECONDS] = [102, [1, 2, 3, 4, 5, 6]];
+/** The height of the first round's row, and the distance to each next row. */
+const [TOP, PITCH] = [23, 23];
+/** The seconds that the time axis labels. */
+const SECONDS = [1, 2, 3, 4, 5, 6];
 /** Each general's trips have the color of that general's shirt. */
 const HUES = ["cyan", "indigo"] as const;
 
@@ -76,7 +76,7 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
         const [name, short] = i === 0 ? ["plan", ""] : [`ack ${i}`, String(i)];
         return (
           <g key={i}>
-            <Explained as={isLate && "Red trip: dawn or the roadblock comes first"}>
+            <Explained as={isLate && "Red trip: this message doesn’t arrive in time"}>
               <rect
                 x={x}
                 y={-9}
@@ -94,16 +94,21 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
   );
 }
 
-/** Draws a slider for each general's trips, on the grass in front of the city. */
+/** Draws a slider for each general whose trips the learner can change, on the grass in front of the city. */
 function Sliders({ facts: { trips, generals }, width, height }: PictureProps<Valley>) {
+  const { dialFor } = useEnvironment();
+  const sliders = generals
+    .map((id, i) => ({ id, i, setting: `latency ${id}>${generals[1 - i]}` }))
+    .filter(({ setting }) => dialFor(setting))
+    .toReversed();
   const [margin, label, pitch, size] = width < 500 ? [6, 136, 25, 13] : [140, 168, 34, 16];
   const length = width - 2 * margin - label - 24;
   const xOf = (trip: number) => label + (length * trip) / LONGEST;
   return (
     <At x={margin} y={(width < 500 ? 0.545 : 0.6) * height}>
-      <Panel x={0} y={0} width={width - 2 * margin} height={2 * pitch + 4} />
-      {generals.map((id, i) => {
-        const y = 2 + pitch * (i + 0.5);
+      <Panel x={0} y={0} width={width - 2 * margin} height={sliders.length * pitch + 4} />
+      {sliders.map(({ id, i, setting }, row) => {
+        const y = 2 + pitch * (row + 0.5);
         return (
           <g key={id}>
             <Text
@@ -118,7 +123,7 @@ function Sliders({ facts: { trips, generals }, width, height }: PictureProps<Val
               strokeWidth={10}
               style={{ stroke: shade(HUES[i]!) }}
             />
-            <Handle setting={`latency ${id}>${generals[1 - i]}`} at={(trip) => [xOf(trip), y]} />
+            <Handle setting={setting} at={(trip) => [xOf(trip), y]} />
           </g>
         );
       })}
@@ -129,42 +134,52 @@ function Sliders({ facts: { trips, generals }, width, height }: PictureProps<Val
 export function Ambush(props: PictureProps<Valley>) {
   const { facts, width, time } = props;
   const { trips, dusk, dawn } = facts;
-  const { plan, isPlanning } = useEnvironment();
+  const { dialFor, plan, isPlanning } = useEnvironment();
   if (!trips || !plan) return null;
   const closes = CLOSINGS[plan[2]!];
+  const hasRoadblock = closes !== undefined || dialFor("roadblock") !== null;
+  // In final-challenge.md, round 2 unlocks Alice's trips, and round 3 unlocks the roadblock.
+  const unlocked = hasRoadblock ? DAWNS.length : dialFor("latency g1>g2") ? 2 : 1;
+  const dawns = DAWNS.filter((at, round) => round < unlocked || at <= dawn);
+  const road = TOP + PITCH * dawns.length;
+  const axis = road + (hasRoadblock ? 12 : -11);
   const [left, size] = width < 500 ? [68, 13] : [116, 16];
   const xOf = (at: number) => left + (width - left - 12) * Math.min(1, (at - dusk) / SPAN);
   return (
     <>
-      <Panel x={6} y={6} width={width - 12} height={116} />
+      <Panel x={6} y={6} width={width - 12} height={axis + 14} />
       {SECONDS.map((second) => (
-        <At key={second} x={xOf(second * 1e6)} y={AXIS}>
+        <At key={second} x={xOf(second * 1e6)} y={axis}>
           <path d="M0 0 v3" strokeWidth={1.5} style={{ stroke: color("gray") }} />
           <Text y={11} text={`${second} s`} hue="gray" size={13} />
         </At>
       ))}
-      <Text
-        x={14}
-        y={ROAD}
-        anchor="start"
-        text={width < 500 ? "Road" : `Road: ${closes === undefined ? "open" : `${closes / 1e6} s`}`}
-        hue="gray"
-        size={size}
-      />
+      {hasRoadblock && (
+        <Text
+          x={14}
+          y={road}
+          anchor="start"
+          text={
+            width < 500 ? "Road" : `Road: ${closes === undefined ? "open" : `${closes / 1e6} s`}`
+          }
+          hue="gray"
+          size={size}
+        />
+      )}
       {closes === undefined ? (
-        isPlanning && <Emblem name="construction" x={left + 38} y={ROAD} size={24} />
+        hasRoadblock && <Emblem name="construction" x={left + 38} y={road} size={24} />
       ) : (
         <>
           <path
-            d={`M${width - 14} ${ROAD} H${xOf(closes)} v${PITCH / 2}`}
+            d={`M${width - 14} ${road} H${xOf(closes)} v${-PITCH / 2}`}
             strokeWidth={3}
             style={{ fill: "none", stroke: color("bad") }}
           />
-          <Emblem name="construction" x={xOf(closes) - (isPlanning ? 28 : 0)} y={ROAD} size={24} />
+          <Emblem name="construction" x={xOf(closes) - (isPlanning ? 28 : 0)} y={road} size={24} />
         </>
       )}
-      {DAWNS.map((at, round) => (
-        <At key={at} y={ROAD + PITCH * (round + 1)} opacity={isPlanning || at === dawn ? 1 : 0.35}>
+      {dawns.map((at, round) => (
+        <At key={at} y={TOP + PITCH * round} opacity={isPlanning || at === dawn ? 1 : 0.35}>
           <Text x={14} anchor="start" text={`Round ${round + 1}`} size={size} />
           <Round {...{ round, trips, dusk, closes, xOf }} />
           {!isPlanning && at === dawn && time > dusk && (
@@ -178,7 +193,7 @@ export function Ambush(props: PictureProps<Valley>) {
       ))}
       <Handle
         setting="roadblock"
-        at={(option) => [option === 0 ? left + 10 : xOf(CLOSINGS[option]!), ROAD]}
+        at={(option) => [option === 0 ? left + 10 : xOf(CLOSINGS[option]!), road]}
         isBare
       />
       {isPlanning && <Sliders {...props} />}

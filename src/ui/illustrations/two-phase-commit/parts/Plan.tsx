@@ -13,8 +13,9 @@ const RESTARTS = [
 const CUTS: readonly string[][] = [[], ["tm-p2"], ["tm-p3"], ["tm-p2", "tm-p3"]];
 
 export function Plan(props: PictureProps<Street>) {
-  const { isPlanning, plan, isCut } = useEnvironment();
-  if (!isPlanning || !plan) return null;
+  const { plan, isCut, actionOn } = useEnvironment();
+  // The cuts and the restart order unlock in the same round.
+  if (!plan || !actionOn({ type: "link", from: "tm", to: "p3" })) return null;
   const [bandCrash = 0, coordinatorCrash = 0, order = 0, cuts = 0] = plan;
   const { band, coordinator } = RESTARTS[order]!;
   const { desk, columns, top, isNarrow } = layoutOf(props.width, props.height);
