@@ -258,7 +258,7 @@ test.describe("a move on the schedule", () => {
     const plan = page.getByRole("group", { name: "Your plan" });
     await page.setViewportSize(SCREENS.phone);
     await page.emulateMedia({ reducedMotion: "reduce" });
-    await page.goto("./#/two-phase-commit?scene=final");
+    await openUnlocked(page, "two-phase-commit");
     await reader.button("Run my plan").tap();
     await reader.button("Edit plan").tap();
     await expect(plan).toBeInViewport({ ratio: 0.99 });

@@ -35,6 +35,8 @@ async function planInPicture(page: Page, { questions, rounds }: FinalChallenge):
       await expect(parts.first(), `“${label}” in “${title}”`).toBeVisible();
     await expectLegibleCloseUps(page, `while planning “${title}”`);
   }
+  // Choosing from the plan can scroll the top of the picture out of the mouse's reach.
+  await page.locator("#stage").evaluate((stage) => stage.scrollIntoView({ block: "nearest" }));
   for (const { label, handle, parts } of controls) {
     const chosen = async () => {
       await settle(page);

@@ -4,9 +4,9 @@ import styles from "./ChallengeCard.module.css";
 
 /** Lets an instructor or a returning learner open every round without clearing the ones before it. */
 export function UnlockAll({ player }: { readonly player: ChallengePlayer }) {
-  const unlocked = useStore(player.state, (state) => state.unlocked);
+  const { phase, unlocked } = useStore(player.state);
   const { length } = player.challenge.rounds;
-  if (unlocked === length) return null;
+  if (unlocked === length || phase !== "planning") return null;
   const unlock = (): void => {
     // This button is about to disappear.
     document.getElementById("stage")?.focus({ preventScroll: true });
