@@ -18,3 +18,11 @@ test("a question keeps its star after a step is added before it", () => {
     ]);
   }
 });
+
+test("a star that is now halfway between two questions goes to the later one", () => {
+  const id = predictionId({ scene: 0, part: 1 });
+  const types = ["question", "beat", "question"] as const;
+  const lesson = { scenes: [{ turn: null, parts: types.map((type) => ({ type })) }] };
+  const stars = starsOf("cap", lesson, [{ lesson: "cap", what: "prediction", id }]);
+  expect(stars.map(({ earned }) => earned)).toEqual([false, true]);
+});

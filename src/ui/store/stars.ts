@@ -31,11 +31,15 @@ export function starsOf(
   return scenes.flatMap(({ parts, turn, rolePlay, skipped }, scene) => {
     if (skipped) return [];
     const questions = [...parts.keys()].filter((part) => parts[part]!.type === "question");
-    // A new version of the lesson can add or remove steps, so a saved star goes to its scene's nearest question.
+    // A new version of the lesson can add or remove steps, so a saved star goes to its scene's nearest question. A tie
+    // goes to the later one, because steps are added more often than they're removed.
     const answered = own
       .filter((entry) => entry.what === "prediction" && entry.id.startsWith(`${scene + 1}-`))
       .map((entry) => Number(entry.id.split("-")[1]) - 1)
-      .map((saved) => questions.toSorted((a, b) => Math.abs(a - saved) - Math.abs(b - saved))[0]);
+      .map(
+        (saved) =>
+          questions.toSorted((a, b) => Math.abs(a - saved) - Math.abs(b - saved) || b - a)[0],
+      );
     const stars = questions
       .filter((part) => !parts[part]!.skipped)
       .map((part): Star => ({ what: "prediction", scene, earned: answered.includes(part) }));
