@@ -16,7 +16,16 @@ import {
 } from "../kit/index.ts";
 import { Lineup } from "./parts/Lineup.tsx";
 import { Network, placesIn } from "./parts/Network.tsx";
-import { behindIn, ERROR, FRIENDS, isBroken, isErased, Stakes, storyOf } from "./parts/Stakes.tsx";
+import {
+  behindIn,
+  ERROR,
+  FRIENDS,
+  isBroken,
+  isErased,
+  isKeptTogether,
+  Stakes,
+  storyOf,
+} from "./parts/Stakes.tsx";
 
 const RULES = { CP: "ask a majority", AP: "answer alone", CA: "ask the primary" };
 
@@ -104,6 +113,8 @@ export function Friends({
     const outcome = node?.waitingSince ? undefined : node?.outcomes?.latest.text;
     // A friend who is stood up in the town below doesn't grin about the write up here.
     const isStoodUp = isHurt && facts.mode !== "CP" && outcome?.startsWith("Saved");
+    // An error that keeps the friends together is a cost, so it mustn't look worse than being stood up.
+    const isSpared = outcome === "Refused" && isKeptTogether(facts);
     return (
       <At key={id} x={at(id)[0]} y={at(id)[1]}>
         <Token
@@ -121,7 +132,7 @@ export function Friends({
                 ? "neutral"
                 : isHurt && storyOf(facts) !== "meeting"
                   ? "sad"
-                  : isStoodUp
+                  : isStoodUp || isSpared
                     ? "waiting"
                     : undefined
             }
@@ -154,7 +165,11 @@ export function Friends({
           ) : outcome === "No answer" ? (
             <Bubble {...bubble} text="Hello? Anyone?" hue="bad" />
           ) : outcome === "Refused" ? (
-            <Bubble {...bubble} text={isForChild ? "Not now" : "I got an error!"} hue="bad" />
+            <Bubble
+              {...bubble}
+              text={isForChild ? "Not now" : "I got an error!"}
+              hue={isSpared ? "warning" : "bad"}
+            />
           ) : (
             <Speech id={id} {...bubble} />
           ))}

@@ -83,7 +83,7 @@ export function Lineup({ facts: { copies, counts, mode }, width, height }: Lineu
             y={labels}
             anchor={i === 0 ? "start" : "end"}
             text={tally ? `${id}: ${tally}` : `${id}’s side`}
-            hue={hasMajority ? "good" : count?.isRefused ? "bad" : "gray"}
+            hue={hasMajority ? "good" : count?.isRefused ? "warning" : "gray"}
             look={count ? "solid" : "soft"}
             size={13}
           />

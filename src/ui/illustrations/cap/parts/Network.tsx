@@ -129,9 +129,12 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
   const isMeeting = storyOf(facts) === "meeting";
   const isConflict = facts.mode === "AP" && isBroken(facts) && !facts.wasStale;
   // Versions matter only when two writes conflict, or when a replica compares the replies of a majority.
+  const hasNewer = copies.some(({ version }) => version > 1);
   const hasVersions =
     isInTheDark ||
-    (!isForChild && isMeeting && (isConflict || (facts.mode === "CP" && !facts.isIntroduction)));
+    (!isForChild &&
+      isMeeting &&
+      (isConflict || (facts.mode === "CP" && hasNewer && !facts.isIntroduction)));
   const primaries = ids.filter((id) => nodeOf(id)?.view.role === "primary" && !isDown(id));
   const isSplitBrain = primaries.length > 1;
   const isSettled = (id: string): boolean =>
@@ -259,6 +262,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             isHidden={isHidden(copy.id)}
             hasVersion={hasVersions}
             hasWriter={isConflict}
+            isCareful={facts.mode === "CP"}
           />
           {had[copy.id] && (
             <Explained
@@ -326,7 +330,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
               x={isWide ? x : hue === "orange" ? 30 : width - 30}
               y={isWide ? y - 57 : level + (heard[0] === you ? 64 : 42)}
               text={`${heard.length} of ${ids.length}${isWide ? verdict : ""}`}
-              hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "bad" : hue}
+              hue={isPast(heard) ? "gray" : hasMajority ? "good" : isRefused ? "warning" : hue}
               look="solid"
               size={13}
             />

@@ -9,6 +9,8 @@ interface ReplicaProps {
   readonly hasVersion: boolean;
   /** Whether the version also names the replica that took the write, which breaks a tie. */
   readonly hasWriter?: boolean;
+  /** Whether a refusal is the replica's rule at work, as in CP mode, instead of a breakdown. */
+  readonly isCareful?: boolean;
 }
 
 /** Draws a replica with its values, and under a single value either its version or its role. */
@@ -18,10 +20,12 @@ export function Replica({
   isHidden,
   hasVersion,
   hasWriter,
+  isCareful,
 }: ReplicaProps) {
   const { nodeOf } = useEnvironment();
   const view = nodeOf(id)?.view;
   const isRefusing = view?.severity === "bad";
+  const refusalHue = isCareful ? "warning" : "bad";
   const hasNote = hasVersion || isRefusing || view?.role === "primary";
   const lines = values.length + (hasNote && isWide && values.length === 1 ? 1 : 0);
   const yOf = (line: number): number => (line - (lines - 1) / 2) * 24 - 1;
@@ -35,7 +39,7 @@ export function Replica({
       // A crash looks like silence to the replica that is deciding.
       {...(isHidden && { isDown: false })}
       isLeader={view?.role === "primary"}
-      hue={isRefusing && !isHidden ? "bad" : undefined}
+      hue={isRefusing && !isHidden ? refusalHue : undefined}
     >
       {isHidden ? (
         <Mark kind="unknown" size={24} />
@@ -81,7 +85,7 @@ export function Replica({
               <Text
                 y={yOf(1)}
                 text={isRefusing ? "refusing" : "primary"}
-                hue={isRefusing ? "bad" : "orange"}
+                hue={isRefusing ? refusalHue : "orange"}
               />
             ))}
         </>

@@ -62,6 +62,10 @@ export function behindIn(facts: Town): string | undefined {
   return FRIENDS.find((id) => !newest.values.includes(facts.places[id]!));
 }
 
+/** Returns whether CP mode has kept both clients on the same plan, even if it had to refuse a write to do so. */
+export const isKeptTogether = ({ mode, places, wasStale }: Town): boolean =>
+  mode === "CP" && !wasStale && "c1" in places && places["c1"] === places["c2"];
+
 /** Draws a place's grounds, standing on the origin. */
 function Grounds({ place }: { readonly place: string }) {
   const edge = { stroke: EDGE, strokeWidth: 1.5 };
@@ -113,10 +117,32 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   // In CP mode, different plans mean only that someone hasn't checked yet.
   const isStoodUp = isBroken(facts) && facts.mode !== "CP" && refused.length === 0;
   const mood: Mood = isTogether ? "happy" : isStoodUp ? "sad" : "neutral";
+  const hasMet =
+    isKeptTogether(facts) &&
+    !facts.isIntroduction &&
+    FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
+  const verdict = hasMet ? "good" : "bad";
+  const judged =
+    deciding === null && (hasMet || isStoodUp)
+      ? PLACES.filter((place) => FRIENDS.some((id) => places[id] === place))
+      : [];
+  const pitch = width / stops.length;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect y={ground - 4} width={width} height={27} rx={10} style={{ fill: SCENERY.grass }} />
+      {judged.map((place) => (
+        <rect
+          key={place}
+          x={xOf(place) - pitch / 2 + 2}
+          y={2}
+          width={pitch - 4}
+          height={height - 4}
+          rx={10}
+          strokeWidth={3}
+          style={{ fill: tint(verdict, 0.25), stroke: color(verdict) }}
+        />
+      ))}
       {stops.map((place) => (
         <At key={place} x={xOf(place)} y={ground}>
           <Clickable
@@ -129,13 +155,15 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             <At scale={scale}>
               <Grounds place={place} />
             </At>
-            <Chip
-              y={11}
-              text={place}
-              hue={place === ERROR ? "gray" : hueOf(place)}
-              look="solid"
-              size={13}
-            />
+            {!judged.includes(place) && (
+              <Chip
+                y={11}
+                text={place}
+                hue={place === ERROR ? "gray" : hueOf(place)}
+                look="solid"
+                size={13}
+              />
+            )}
           </Clickable>
         </At>
       ))}
@@ -157,8 +185,12 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             x={xOf(place) + (i === 0 && stranded.at(-1) !== id ? -68 : 68) * scale}
             y={ground - 18 * scale}
           >
-            <Person id={id} size={56 * scale} mood={refused.includes(id) ? "sad" : mood} />
-            {refused.includes(id) && place !== ERROR && (
+            <Person
+              id={id}
+              size={56 * scale}
+              mood={refused.includes(id) ? (hasMet ? "neutral" : "sad") : mood}
+            />
+            {refused.includes(id) && place !== ERROR && !hasMet && (
               <Mark
                 kind="alert"
                 x={(i === 0 ? -26 : 26) * scale}
@@ -187,6 +219,17 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
           </At>
         );
       })}
+      {judged.map((place) => (
+        <Chip
+          key={place}
+          x={xOf(place)}
+          y={ground + 10}
+          text={pitch < 110 ? place : `${hasMet ? "Together" : "Alone"} at ${place}`}
+          hue={verdict}
+          look="solid"
+          size={width > 500 ? 15 : 13}
+        />
+      ))}
     </>
   );
 }
