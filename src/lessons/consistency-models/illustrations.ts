@@ -34,7 +34,7 @@ export interface Party {
   readonly updates: readonly Update[];
   /** The latest operations that each replica applied, in order: a write's value, or “read.” */
   readonly applied?: Readonly<Record<NodeId, readonly string[]>>;
-  /** The name of the model, such as Causal. The lab’s picture has none. */
+  /** The name of the model, such as Causal. The lab’s picture and the first failure have none. */
   readonly model?: string;
   /** The last two writes of the eventual store, with their timestamps. */
   readonly stamped?: readonly (Tag & { readonly value: string })[];
@@ -73,7 +73,7 @@ const modelOf = (store: string): string =>
 function partyOf(
   id: string,
   replicas: readonly NodeId[],
-  { hasDelay = false, hasRule = true } = {},
+  { hasDelay = false, hasRule = true, isOpening = false } = {},
 ) {
   return defineChecks<typeof logEvents, CausalUpdate | Gossip>().defineMetric<
     Requests & Required<Pick<Party, "updates" | "stamped" | "applied">>
@@ -111,17 +111,19 @@ function partyOf(
     read: () => [],
     figure({ requests, updates, stamped, applied }, { settings }): Illustration<Party> {
       const model = modelOf(settings.parameters["store"]!);
+      // The lesson's first failure comes before any model has a name.
+      const isNamed = !isOpening || model === "Linearizable";
+      const title = hasRule ? `${model}: ${RULES[model] ?? "no guarantees"}` : `${model} database`;
       return {
         type: "illustration",
         name: "consistency-models/party",
-        title: hasRule ? `${model}: ${RULES[model] ?? "no guarantees"}` : `${model} database`,
+        title: isNamed ? title : "Each copy answers on its own",
         facts: {
           replicas,
           requests,
           updates,
-          model,
           stamped,
-          applied,
+          ...(isNamed && { model, applied }),
           ...(hasDelay && { delay: numberOf(settings.parameters["delay"]) }),
         },
       };
@@ -158,6 +160,7 @@ export const illustrations = [
   trips,
   partyOf("party", ["n1", "n2", "n3"]),
   partyOf("pair", ["n1", "n3"]),
+  partyOf("opening", ["n1", "n3"], { isOpening: true }),
   partyOf("slack", ["n1", "n3"], { hasDelay: true }),
   // In the role-play, the model's rule would give away the answers.
   partyOf("on-duty", ["n1", "n2", "n3"], { hasRule: false }),

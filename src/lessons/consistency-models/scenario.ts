@@ -245,6 +245,7 @@ export const scenario = lesson({
     y: "food",
   },
   childNames: {
+    "Each copy answers on its own": "Each animal just reads the sign",
     ...namesOf(
       "Owl Fox Bear Duck Frog Deer Mole Wolf Hare",
       "Mia Ben Eva Leo Ava Sam Lily Max Ruby",

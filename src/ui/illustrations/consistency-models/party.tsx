@@ -32,7 +32,14 @@ import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
 import { placeClaim } from "./parts/claims.ts";
 import { Ledger } from "./parts/Ledger.tsx";
 import { MODEL_HUES, Park, Van, Wall } from "./parts/Props.tsx";
-import { driversIn, isVanSettled, reactionOf, turnoutOf, withWait } from "./parts/reaction.ts";
+import {
+  driversIn,
+  isSecondLook,
+  isVanSettled,
+  reactionOf,
+  turnoutOf,
+  withWait,
+} from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
 import { Balloons, Fork, Tables } from "./parts/Turnout.tsx";
 
@@ -93,7 +100,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     (isLab || width > 500 || (!isVan && !actionOn({ type: "link", from: id, to: guestOf(id) })));
   const isRoomBelow = width > 500 || (height === 330 && !isLab);
   const drivers = driversIn(requests);
-  const turnout = turnoutOf(deciding || isCut("n1", "n3") ? [] : requests);
+  // Catching up after a stale read is luck, so it doesn't get the party that a fix gets.
+  const isLate = model === "Sequential" && !isChallenge && isSecondLook(requests);
+  const turnout = turnoutOf(deciding || isLate || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);
   // The final challenge's storm ends at the party, once all three friends have the new day.
   const isFinale = isChallenge && isPartyOn && turnout.get("Sun")?.length === 3;
@@ -444,7 +453,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           ? { ...usual, text: `${id} had Sat\nwhen I asked` }
           : isChallenge
             ? withWait(usual, client, requests)
-            : usual;
+            : isLate && usual && client === requests.at(-1)!.client
+              ? ({
+                  text: `Oh, now\nit’s ${requests.at(-1)!.value}.`,
+                  mood: "neutral",
+                  hue: undefined,
+                  hasFork: false,
+                } as const)
+              : usual;
         // The neutral face has a slight smile, which doesn't suit a wait, an old plan, or copies that differ.
         const isAtEase = !reaction && (isAgreed || deciding !== null);
         const mood = reaction?.mood ?? "neutral";

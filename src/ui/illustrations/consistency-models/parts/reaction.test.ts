@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import type { Party } from "../../../../lessons/consistency-models/illustrations.ts";
 import { scenario } from "../../../../lessons/consistency-models/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
-import { isVanSettled, reactionOf, withWait } from "./reaction.ts";
+import { isSecondLook, isVanSettled, reactionOf, withWait } from "./reaction.ts";
 
 test.each([
   ["sequential", "Read Pie\nin 0.10 s", "happy"],
@@ -39,4 +39,13 @@ test.each([
   ].join("; ");
   const { facts } = figureOf(play(scenario, script, 3), "party") as Illustration<Party>;
   expect(isVanSettled(facts.requests)).toBe(isSettled);
+});
+
+test.each([
+  [1.45, false],
+  [1.7, false],
+  [1.85, true],
+])("Carol corrects her stale read only once the second one returns: %s s", (time, expected) => {
+  const { facts } = figureOf(play(scenario, "2-own-copy.txt", time), "pair") as Illustration<Party>;
+  expect(isSecondLook(facts.requests)).toBe(expected);
 });

@@ -89,6 +89,19 @@ export function reactionOf(
     : { text: `It’s on ${value}!`, ...FINE };
 }
 
+/** Returns whether the latest request was a second look at the day, which corrected the client's first one. */
+export function isSecondLook(requests: readonly Request[]): boolean {
+  const [before, last] = requests.slice(-2);
+  return (
+    last !== undefined &&
+    [before!, last].every(
+      ({ client, f, key, to }) =>
+        client === last.client && f === "read" && key === "x" && to !== null,
+    ) &&
+    before!.value !== last.value
+  );
+}
+
 /** Groups the guests by the day that each last read or saved. The result is empty unless the latest request read the day. */
 export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, readonly string[]> {
   const turnout = new Map<string, readonly string[]>();
