@@ -59,11 +59,11 @@ function Sign({ label }: { readonly label: string }) {
 
 function Picture(props: PictureProps<Airport>) {
   const scene = useScene(props);
-  const { actionOn, nodeOf, you, isPlanning, plan } = useEnvironment();
+  const { actionOn, nodeOf, you, isPlanning } = useEnvironment();
   const { facts, width, height, deciding, boards, plane, isLab, directions, row } = scene;
   const { hall, elbow, floor, person, hasStaff, isLarge, board, xOf, bottom } = scene;
   const { gates, pitch, gateAt, first, last, standing, alice, bob, inReach } = scene;
-  const { moodWhileWaiting, hasPartition, hasAliceGivenUp } = scene;
+  const { moodWhileWaiting, hasPartition, hasAliceGivenUp, hasFoundPlane } = scene;
   const isBobAway = deciding !== null && facts.directions.length > 0 && !nodeOf("c2")?.waitingSince;
   const remark =
     (width > 500 || hasStaff) &&
@@ -73,8 +73,9 @@ function Picture(props: PictureProps<Airport>) {
   const remarkSide = width - bob[0] < 140 && !isLarge ? -1 : 1;
   const isEmptyGate = (gate: string) =>
     gate !== plane && directions.some((one) => one.gate === gate && !one.isRight);
-  // The third question in final-challenge.md picks Bob's server, and its first three options are in the chain's order.
-  const planned = isPlanning && plan ? boards.slice(0, 3)[plan[2]!] : undefined;
+  const isFound = (gate: string) => hasFoundPlane && gate === plane;
+  // The final challenge uses this picture only in its first round, in which Bob always asks the head.
+  const planned = isPlanning ? boards[0] : undefined;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
@@ -104,7 +105,7 @@ function Picture(props: PictureProps<Airport>) {
               gate={gate}
               width={pitch - hall.gap}
               height={hall.height}
-              isWrong={isEmptyGate(gate)}
+              outcome={isEmptyGate(gate) ? "bad" : isFound(gate) ? "good" : undefined}
             />
           </Clickable>
           {deciding !== null &&
@@ -113,6 +114,9 @@ function Picture(props: PictureProps<Airport>) {
             ) : (
               <Mark kind="unknown" y={0.55 * hall.height} size={22} />
             ))}
+          {isFound(gate) && (
+            <Mark kind="check" x={(pitch - hall.gap) / 2 - 2} y={2} size={isLarge ? 30 : 18} />
+          )}
           {isEmptyGate(gate) && (
             <Chip
               y={(hasStaff ? 0.5 : 0.72) * hall.height}

@@ -27,7 +27,7 @@ const seconds = ({ from, to }: Period, time: number) =>
 
 function Picture({ facts: { rows, dirty, reads }, width, height, time }: PictureProps<DirtyTimes>) {
   const isWide = width > 500;
-  const [left, right, size, person] = isWide ? [116, width - 20, 19, 74] : [62, width - 8, 13, 46];
+  const [left, right, size, person] = isWide ? [116, width - 20, 19, 74] : [76, width - 8, 13, 46];
   const floor = height - (isWide ? 1.5 : 1.8) * person;
   const pitch = (floor - TOP) / rows.length;
   const [bar, waits] = [0.62 * pitch, floor + 0.45 * person];

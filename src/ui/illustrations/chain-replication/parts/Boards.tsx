@@ -10,7 +10,7 @@ import { stalenessOf } from "./staleness.ts";
 export function Boards({ scene }: SceneProps) {
   const { isCut, isForChild, you } = useEnvironment();
   const { deciding, boards, isCraq, isLab, directions, chain, row, hasStaff, isLarge } = scene;
-  const { facts, board, xOf, elapsed, isLeaseEnding, isRoomy } = scene;
+  const { facts, board, xOf, elapsed, isLeaseEnding, isRoomy, last, hasFoundPlane } = scene;
   const hasNotes = isRoomy && !isForChild && deciding === null;
   /** Returns whether a server still acts as the tail after the master has removed it. */
   const isOldTail = ({ id, role, isDown }: Board): boolean =>
@@ -61,6 +61,9 @@ export function Boards({ scene }: SceneProps) {
             size={13}
           />
         )}
+      {hasNotes && !isCraq && hasFoundPlane && last?.from === one.id && chain.at(-1) === one.id && (
+        <Chip y={-14} text={`said ${last.gate}: committed`} hue="good" look="solid" size={13} />
+      )}
       <Display
         board={isOldTail(one) ? { ...one, isReplaced: true } : one}
         width={board}

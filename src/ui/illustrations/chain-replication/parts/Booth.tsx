@@ -3,7 +3,6 @@ import {
   At,
   Chip,
   EDGE,
-  hueOf,
   Mark,
   SCENERY,
   shade,
@@ -12,6 +11,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { hueOfGate } from "./gate-color.ts";
 
 interface BoothProps {
   readonly servers: readonly Board[];
@@ -70,7 +70,7 @@ export function Booth({ servers, isWide }: BoothProps) {
             width={28}
             height={23}
             rx={3}
-            style={{ fill: shade(committed ? hueOf(committed.gate) : "gray") }}
+            style={{ fill: shade(committed ? hueOfGate(committed.gate) : "gray") }}
           />
           <Text y={8} text={committed?.gate ?? "–"} size={15} weight={800} fill={SURFACE} />
         </At>

@@ -3,12 +3,12 @@ import {
   Arrow,
   Chip,
   color,
-  hueOf,
   Link,
   useEnvironment,
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { colorKeyOf, hueOfGate } from "./gate-color.ts";
 
 interface CallProps {
   readonly client: string;
@@ -40,7 +40,7 @@ export function Call({
   const server = isRequest ? message.to : message.from;
   const value = /^\d+$/.test(label) ? label : undefined;
   const isStale = !isRequest && fate === "arrived" && label === staleGate;
-  const hue = isStale ? "bad" : value === undefined ? "blue" : hueOf(value);
+  const hue = isStale ? "bad" : value === undefined ? "blue" : hueOfGate(value);
   const [tail, tip] = isRequest ? [from, to] : [to, from];
   // A message can use the whole length of a straight wire that has no gates beside it.
   const start: Point = !isAtGate && from[0] === to[0] ? from : [from[0], elbow];
@@ -63,7 +63,7 @@ export function Call({
         b={server}
         from={start}
         to={end}
-        messages={fate === "flying" ? [{ ...message, value }] : []}
+        messages={fate === "flying" ? [{ ...message, value: value && colorKeyOf(value) }] : []}
         hasLabel={hasLabel}
         isBare
       />

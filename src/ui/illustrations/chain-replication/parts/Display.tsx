@@ -8,7 +8,6 @@ import {
   Emblem,
   Explained,
   Head,
-  hueOf,
   Mark,
   SCENERY,
   shade,
@@ -18,6 +17,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { hueOfGate } from "./gate-color.ts";
 import type { stalenessOf } from "./staleness.ts";
 
 interface DisplayProps {
@@ -82,7 +82,7 @@ export function Display({
       ? "bad"
       : isForChild || isHidden || isDown || staleness || !committed
         ? null
-        : hueOf(committed.gate);
+        : hueOfGate(committed.gate);
   return (
     <Clickable
       subject={{ type: "node", id }}
@@ -208,7 +208,7 @@ export function Display({
                 anchor="end"
                 text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
                 width={0.36 * width}
-                hue={gate === leaked ? "bad" : hueOf(gate)}
+                hue={gate === leaked ? "bad" : hueOfGate(gate)}
                 look={gate === leaked ? "solid" : "open"}
                 size={isWide && tray > 30 ? (hasVersions ? 15 : 19) : 13}
               />

@@ -1,15 +1,5 @@
-import {
-  At,
-  color,
-  EDGE,
-  hueOf,
-  SCENERY,
-  Scenery,
-  shade,
-  SURFACE,
-  Text,
-  tint,
-} from "../../kit/index.ts";
+import { At, color, EDGE, SCENERY, Scenery, shade, SURFACE, Text, tint } from "../../kit/index.ts";
+import { hueOfGate } from "./gate-color.ts";
 
 /** Draws an airliner from the side, about 120 units long. */
 export function Plane() {
@@ -30,12 +20,12 @@ interface GateProps {
   readonly gate: string;
   readonly width: number;
   readonly height: number;
-  /** Whether a wrong answer sent Bob here. */
-  readonly isWrong?: boolean;
+  /** Whether a wrong answer or a right one sent Bob here. */
+  readonly outcome?: "bad" | "good" | undefined;
 }
 
 /** Draws a gate's window onto the apron, and its sign. The origin is the window's top center. */
-export function Gate({ gate, width, height, isWrong = false }: GateProps) {
+export function Gate({ gate, width, height, outcome }: GateProps) {
   const sign = height > 80 ? 26 : 19;
   return (
     <>
@@ -45,7 +35,7 @@ export function Gate({ gate, width, height, isWrong = false }: GateProps) {
           width={width}
           height={height}
           rx={5}
-          fill={isWrong ? tint("bad", 0.3) : SCENERY.sky}
+          fill={outcome ? tint(outcome, 0.3) : SCENERY.sky}
         />
         <rect
           x={1 - width / 2}
@@ -60,7 +50,7 @@ export function Gate({ gate, width, height, isWrong = false }: GateProps) {
           width={width}
           height={sign}
           rx={5}
-          style={{ fill: shade(isWrong ? "bad" : hueOf(gate)) }}
+          style={{ fill: shade(outcome ?? hueOfGate(gate)) }}
         />
       </g>
       <At y={sign / 2}>

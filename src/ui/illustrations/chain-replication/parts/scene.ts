@@ -7,6 +7,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { colorKeyOf } from "./gate-color.ts";
 import { layoutOf } from "./layout.ts";
 
 export const MASTER = "master";
@@ -19,6 +20,7 @@ const LONG_WAIT = 600_000;
 
 const shorten = (message: Traveler): Traveler => ({
   ...message,
+  ...(message.value !== undefined && { value: colorKeyOf(message.value) }),
   label: message.label
     .replace(/^(write gate|gate =) /, "")
     .replace(/^read gate$/, "gate?")
@@ -104,6 +106,12 @@ export function useScene({
     return deciding === null && (nodeOf(id)?.overdue || isBlocked) ? "worried" : "neutral";
   };
 
+  /** Whether Bob is at his plane, and no answer has misled him. */
+  const hasFoundPlane =
+    !isLab &&
+    last?.gate === plane &&
+    !nodeOf("c2")?.waitingSince &&
+    directions.every(({ isRight }) => isRight);
   const hasAliceGivenUp =
     !isLab &&
     !nodeOf("c1")?.waitingSince &&
@@ -161,6 +169,7 @@ export function useScene({
     overdue,
     isLeaseEnding,
     moodWhileWaiting,
+    hasFoundPlane,
     hasAliceGivenUp,
     isRoomy,
     hasPartition,
