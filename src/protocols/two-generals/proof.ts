@@ -51,11 +51,10 @@ function prove(nights: readonly Night[], isComing: boolean, proven: number): Pro
   return chain;
 }
 
-/** The nights alone, and then the proof, one night further each time. */
+/** The nights alone, and then the proof, which reaches further each time. */
 export const proofSteps = Object.entries({
   nights: 0,
   "proof-2": 2,
-  "proof-3": 3,
   "proof-4": NIGHTS,
   contradiction: NIGHTS + 1,
 }).map(([id, proven]) =>

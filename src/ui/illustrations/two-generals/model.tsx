@@ -1,9 +1,8 @@
-/** The three assumptions of the two generals' system model. */
+/** The two assumptions of the two generals' system model. */
 import {
   At,
   Bubble,
   Chip,
-  Emblem,
   ExampleTag,
   Person,
   SCENERY,
@@ -12,7 +11,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Captives, Messenger } from "./parts/Messenger.tsx";
+import { Captives } from "./parts/Messenger.tsx";
 
 const ASSUMPTIONS = [
   {
@@ -20,19 +19,6 @@ const ASSUMPTIONS = [
     text: "Any message\ncan be lost.",
     words: "Help!",
     prop: <Captives count={1} hue="blue" direction={1} />,
-  },
-  {
-    name: "Asynchronous",
-    text: "Or delays have\nno limit.",
-    words: "Any year now…",
-    prop: (
-      <>
-        <At x={4} y={-24} scale={0.7}>
-          <Messenger hue="orange" direction={-1} />
-        </At>
-        <Emblem name="snail" y={-17} size={42} />
-      </>
-    ),
   },
   {
     name: "Honest nodes",
@@ -51,7 +37,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Scenery width={width} height={height} fill={SCENERY.night} />
       <Scenery y={0.58 * height} width={width} height={height} fill={SCENERY.grass} />
       {ASSUMPTIONS.map(({ name, text, words, prop }, i) => (
-        <At key={name} x={(width * (2 * i + 1)) / 6} y={0.66 * height}>
+        <At key={name} x={width * (0.28 + 0.44 * i)} y={0.66 * height}>
           <At scale={scale}>{prop}</At>
           <Bubble y={-64 * scale} text={words} size={font} />
           <Chip y={1.6 * font} text={name} hue="blue" look="solid" size={font} />

@@ -208,7 +208,15 @@ function Night({ night, column, isCompared, ...props }: NightProps) {
                       : "attacks"
                     : "alone!"
               }
-              hue={isAttacking && (!attacks[0] || isBlind(side)) ? "bad" : undefined}
+              hue={
+                !isAttacking
+                  ? undefined
+                  : !attacks[0]
+                    ? "bad"
+                    : isBlind(side)
+                      ? "warning"
+                      : undefined
+              }
               size={isNarrow ? 13 : 15}
             />
           )}

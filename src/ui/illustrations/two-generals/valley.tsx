@@ -24,6 +24,7 @@ import { King, tauntOf } from "./parts/King.tsx";
 import { Captives, Messenger, Roadblock } from "./parts/Messenger.tsx";
 import { House, Seesaw, Storm } from "./parts/Playground.tsx";
 import { Timetable } from "./parts/Timetable.tsx";
+import { verdictOf } from "./parts/verdict.ts";
 
 /** The generals' shirts, which their armies wear too. */
 const HUES: readonly Hue[] = ["cyan", "indigo"];
@@ -355,12 +356,14 @@ function Road(props: PictureProps<Valley>) {
 }
 
 function Picture(props: PictureProps<Valley>) {
-  const { isForChild, isChallenge } = useEnvironment();
+  const { isForChild, isChallenge, isLab } = useEnvironment();
   const { generals, attackers, trips } = props.facts;
   const { scale, field } = placesOf(props);
   // The final challenge's timeline needs room above the towers.
   const zoom = isForChild ? 1.7 : isChallenge ? 0.82 : 1;
   const taunt = isForChild || trips ? null : tauntOf(props.facts);
+  const isStory = !isForChild && !isChallenge && !isLab && !trips && props.deciding === null;
+  const verdict = isStory ? verdictOf(props.facts) : null;
   return (
     <>
       <Landscape {...props} />
@@ -376,6 +379,15 @@ function Picture(props: PictureProps<Valley>) {
           </>
         )}
       </At>
+      {verdict && (
+        <Chip
+          x={props.width / 2}
+          y={0.075 * props.height}
+          {...verdict}
+          look="solid"
+          size={props.width < 500 ? 15 : 23}
+        />
+      )}
       {taunt && (
         <Bubble x={props.width / 2} y={field - 6 - 104 * scale} text={taunt} hue="purple" />
       )}

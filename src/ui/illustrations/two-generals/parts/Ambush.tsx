@@ -73,7 +73,7 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
         const x = xOf(startOf(i));
         const length = xOf(startOf(i + 1)) - x;
         const isLate = startOf(i + 1) > deadline;
-        const [name, short] = i === 0 ? ["plan", ""] : [`ack ${i}`, String(i)];
+        const [name, short] = i === 0 ? ["plan", "P"] : [`ack ${i}`, String(i)];
         return (
           <g key={i}>
             <Explained as={isLate && "Red trip: this message doesn’t arrive in time"}>

@@ -1,0 +1,17 @@
+import { expect, test } from "vitest";
+import type { Illustration } from "#sdk";
+import { figureOf, play } from "../../../../lessons/testing/play.ts";
+import { scenario } from "../../../../lessons/two-generals/scenario.ts";
+import type { Valley } from "../../../../protocols/two-generals/valley.ts";
+import { verdictOf } from "./verdict.ts";
+
+test.each([
+  ["1-one-confirmation", 2.6, "Lucky: no message was lost"],
+  ["2-the-confirmation-is-lost", 2.6, "g2 attacks alone"],
+  ["4-spare-copies", 2.6, "Saved by a spare copy"],
+  // Nothing is settled before dawn.
+  ["4-spare-copies", 2.4, undefined],
+])("in %s at %d s, the sign says %s", (run, seconds, text) => {
+  const picture = figureOf(play(scenario, `${run}.txt`, seconds), "valley");
+  expect(verdictOf((picture as Illustration<Valley>).facts)?.text).toBe(text);
+});

@@ -1,0 +1,11 @@
+import type { Valley } from "../../../../protocols/two-generals/valley.ts";
+import type { Hue } from "../../kit/index.ts";
+
+/** Returns the sign that explains a battle. It's green only if the generals overcame a capture. */
+export function verdictOf({ attackers, captures }: Valley): { text: string; hue: Hue } | null {
+  if (!attackers?.length) return null;
+  if (attackers.length === 1) return { text: `${attackers[0]} attacks alone`, hue: "bad" };
+  return captures.length > 0
+    ? { text: "Saved by a spare copy", hue: "good" }
+    : { text: "Lucky: no message was lost", hue: "blue" };
+}
