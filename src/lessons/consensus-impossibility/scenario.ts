@@ -29,6 +29,7 @@ import {
   masked,
   pivot,
   relay,
+  scorecard,
   swap,
 } from "../../protocols/consensus-impossibility/valence.ts";
 import {
@@ -119,6 +120,7 @@ export const scenario = lesson({
     labMountain,
     endless,
     goals,
+    scorecard,
     relay,
     pivot,
     swap,

@@ -61,6 +61,7 @@ const BLIZZARD = 2.5 * SECOND;
 /** How long the hikers wait for a straggler by default, in ms. */
 const USUAL_WAIT = numberOf(parameters.find(({ id }) => id === "wait")!.values[0]!.value);
 const QUESTION = "Can all three agree on the cabin or the bridge?";
+const COIN_TRIP = "Another trip: unsure hikers flip a coin";
 
 /** Returns the number of the latest instance of consensus, which is 1 before the first vote. */
 const instanceIn = (world: World): number =>
@@ -135,7 +136,7 @@ function tripOf({ hikers, isHostile, fallback }: Mountain, world: World): string
   if (dead) return `Another trip: ${dead.spec.id}’s phone is dead`;
   // A role-play's slow links are a secret.
   if (slowSenderOf(hikers, world)) return null;
-  if (fallback === "coin") return "Another trip: unsure hikers flip a coin";
+  if (fallback === "coin") return COIN_TRIP;
   if (fallback === 1) return "Another trip: the sign now says Cabin";
   const wait = numberOf(world.settings.parameters["wait"]);
   if (wait > USUAL_WAIT) return `Another trip: the hikers wait ${wait} ms`;
@@ -192,9 +193,11 @@ export const timeLapse = roundsFigure("time-lapse", (rounds, world): Illustratio
   return {
     ...picture,
     title:
-      world.settings.parameters["inputs"] === "most-0"
-        ? "Another trip: two hikers want Bridge"
-        : "Time-lapse: how each round starts",
+      picture.facts.fallback === "coin"
+        ? COIN_TRIP
+        : world.settings.parameters["inputs"] === "most-0"
+          ? "Another trip: two hikers want Bridge"
+          : "Time-lapse: how each round starts",
     facts: { ...picture.facts, hikers, isTimeLapse: true },
   };
 });

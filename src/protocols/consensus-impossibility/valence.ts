@@ -89,11 +89,23 @@ export interface Cast {
   readonly ids: readonly NodeId[];
 }
 
-export const goals = figureMetric("goals", (world): Illustration<Cast> => ({
+export interface Goals extends Cast {
+  /** Whether the picture grades the stalled trip, instead of showing a violation of every property. */
+  readonly isScorecard: boolean;
+}
+
+export const goals = figureMetric("goals", (world): Illustration<Goals> => ({
   type: "illustration",
   name: "consensus-impossibility/goals",
   title: "Three ways to fail",
-  facts: { ids: peers.names(world).slice(0, SHOWN) },
+  facts: { ids: peers.names(world).slice(0, SHOWN), isScorecard: false },
+}));
+
+export const scorecard = figureMetric("scorecard", (world): Illustration<Goals> => ({
+  type: "illustration",
+  name: "consensus-impossibility/goals",
+  title: "What went wrong on this trip?",
+  facts: { ids: peers.names(world).slice(0, SHOWN), isScorecard: true },
 }));
 
 export const relay = figureMetric("relay", (world): Illustration<Cast> => ({

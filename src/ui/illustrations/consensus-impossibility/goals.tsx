@@ -1,5 +1,5 @@
-/** The three properties of consensus, each with an example of a trip that violates it. */
-import type { Cast } from "../../../protocols/consensus-impossibility/valence.ts";
+/** The three properties of consensus, each with an example of a trip that violates it, or with the stalled trip's result. */
+import type { Cast, Goals } from "../../../protocols/consensus-impossibility/valence.ts";
 import {
   At,
   Chip,
@@ -19,6 +19,12 @@ const GOALS = [
   { name: "Validity", rule: "The decision is some node’s input.", places: [-100, -25, 50] },
   { name: "Termination", rule: "Every working node eventually decides.", places: [-50, 30, 110] },
 ] as const;
+
+/** The stalled trip's result for each safety property. */
+const KEPT: Partial<Record<string, string>> = {
+  Agreement: "No one split up.",
+  Validity: "No one picked a wrong place.",
+};
 
 function Violation({
   ids,
@@ -56,38 +62,54 @@ function Violation({
   );
 }
 
-function Picture({ facts, width, height }: PictureProps<Cast>) {
+function Picture({ facts, width, height }: PictureProps<Goals>) {
   const [scale, size] = width > 500 ? [1.1, 18] : [0.55, 13];
   const row = (height - 32) / 3;
   return (
     <g>
       <ExampleTag x={0.69 * width} y={14} size={13} />
-      {GOALS.map((goal, i) => (
-        <At key={goal.name} y={32 + row * (i + 0.5)}>
-          <Text x={10} y={-24} anchor="start" text={goal.name} size={1.4 * size} />
-          <Text
-            x={10}
-            y={16}
-            anchor="start"
-            text={goal.rule}
-            size={size}
-            weight={500}
-            max={0.34 * width}
-          />
-          <rect
-            x={0.385 * width}
-            y={4 - row / 2}
-            width={0.61 * width}
-            height={row - 8}
-            rx={12}
-            style={{ fill: SCENERY.sky }}
-          />
-          <At x={0.69 * width} y={4} scale={scale}>
-            <Violation ids={facts.ids} goal={goal} />
+      {GOALS.map((goal, i) => {
+        const kept = facts.isScorecard ? KEPT[goal.name] : undefined;
+        const violated = facts.isScorecard ? "Liveness: violated" : "violated";
+        return (
+          <At key={goal.name} y={32 + row * (i + 0.5)}>
+            <Text x={10} y={-24} anchor="start" text={goal.name} size={1.4 * size} />
+            <Text
+              x={10}
+              y={16}
+              anchor="start"
+              text={goal.rule}
+              size={size}
+              weight={500}
+              max={0.34 * width}
+            />
+            <rect
+              x={0.385 * width}
+              y={4 - row / 2}
+              width={0.61 * width}
+              height={row - 8}
+              rx={12}
+              style={{ fill: SCENERY.sky }}
+            />
+            {kept ? (
+              <Text x={0.69 * width} y={8} text={kept} size={1.1 * size} weight={500} />
+            ) : (
+              <At x={0.69 * width} y={facts.isScorecard ? 14 : 4} scale={scale}>
+                <Violation ids={facts.ids} goal={goal} />
+              </At>
+            )}
+            <Chip
+              x={width - 10}
+              y={22 - row / 2}
+              anchor="end"
+              text={kept ? "Safety: holds" : violated}
+              hue={kept ? "gray" : "bad"}
+              look={facts.isScorecard ? "solid" : "soft"}
+              size={facts.isScorecard ? Math.min(size, 16) : 13}
+            />
           </At>
-          <Chip x={width - 10} y={22 - row / 2} anchor="end" text="violated" hue="bad" size={13} />
-        </At>
-      ))}
+        );
+      })}
     </g>
   );
 }
@@ -97,6 +119,9 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () => GOALS.map(({ name, rule }) => `${name}: ${rule}`).join(" "),
+  describe: ({ facts }) =>
+    facts.isScorecard
+      ? "Agreement and validity, the safety properties, hold. Termination, a liveness property, is violated."
+      : GOALS.map(({ name, rule }) => `${name}: ${rule}`).join(" "),
   Picture,
-} satisfies Drawing<Cast>;
+} satisfies Drawing<Goals>;

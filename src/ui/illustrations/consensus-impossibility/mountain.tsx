@@ -47,6 +47,8 @@ const [SNOWY, BURIED] = [10, 70];
 /** The sign for each way that a trip can end. */
 const ENDINGS = {
   rescued: { text: "Agreed and rescued!", forChild: "Together!", hue: "good" },
+  lucky: { text: "Lucky this time", forChild: "Together!", hue: "blue" },
+  coins: { text: "The coins match: rescued!", forChild: "Together!", hue: "good" },
   partial: { text: "Every working phone agreed", forChild: "The others met up!", hue: "blue" },
   split: { text: "Split up: no rescue", forChild: "Split up!", hue: "bad" },
   missed: { text: "Wrong place: no rescue", forChild: "Wrong place!", hue: "bad" },
@@ -72,7 +74,7 @@ function Landscape({
   layout,
 }: PictureProps<Mountain> & { readonly layout: Layout }) {
   const { horizon, props } = layout;
-  const { isForChild, nodeOf } = useEnvironment();
+  const { isForChild, isChallenge, nodeOf } = useEnvironment();
   const { fallback, hikers, decisions } = facts;
   const signpost = height > 300 && signpostOf(layout, width, facts);
   const hasSignpost = signpost && fallback !== null && facts.blizzard?.wait === undefined;
@@ -106,7 +108,7 @@ function Landscape({
             style={{ stroke: SCENERY.wood }}
           />
           <Explained
-            as="Fallback: the default vote for the next round"
+            as={`Fallback: the default vote for the next ${isChallenge ? "try" : "round"}`}
             forChild="Signpost: what to pick when you can’t tell"
           >
             <Chip
@@ -234,6 +236,8 @@ function Picture(given: PictureProps<Mountain>) {
   // A crashed hiker's round can be left over from an earlier decision.
   const running = facts.hikers.filter(({ id }) => nodeOf(id)?.status !== "crashed");
   const latest = Math.max(0, ...running.map(({ round }) => round));
+  // A final challenge has rounds of its own.
+  const title = `${isChallenge ? "Try" : "Round"} ${latest}`;
   const isSnowedIn =
     picture.time >= (facts.blizzard?.at ?? Infinity) || (latest >= BURIED && !isLab);
   const isDecided = facts.decisions.length > 0;
@@ -253,6 +257,7 @@ function Picture(given: PictureProps<Mountain>) {
     isStory && !isForChild && !facts.isHostile && facts.landing === undefined && !isDecided;
   const isAboutToStart = facts.hikers.every(({ step }) => step === "idle");
   const isStuck = isStory && !isForChild && (latest >= LONG || isSnowedIn) && !isMatch;
+  const isBuried = isStuck && latest >= BURIED;
   // On a phone, the outlines of an exercise's clickable hikers cross the place of the round's label.
   const hasRoom =
     layout === WIDE || facts.hikers.every(({ id }) => !actionOn({ type: "node", id }));
@@ -320,11 +325,15 @@ function Picture(given: PictureProps<Mountain>) {
         latest > 1 && (
           <Chip
             x={width / 2}
-            y={height - (layout === WIDE ? 30 : 14)}
-            text={`Round ${latest}${isStuck ? ": still stuck" : ""}`}
+            y={height - (layout === WIDE ? (isBuried ? 44 : 30) : 14)}
+            text={
+              isBuried
+                ? `${title}:${layout === WIDE ? "\n" : " "}stuck, no rescue`
+                : `${title}${isStuck ? ": still stuck" : ""}`
+            }
             hue={isStuck ? "bad" : "warning"}
             look={isStuck ? "solid" : "soft"}
-            size={layout !== WIDE ? 13 : isStuck ? 20 : 24}
+            size={layout !== WIDE ? 13 : isStuck && !isBuried ? 20 : 24}
           />
         )}
       {ending && (
@@ -382,6 +391,8 @@ function Picture(given: PictureProps<Mountain>) {
         const { id, step } = hiker;
         const [x, y] = places[i]!;
         const phone = phones[i];
+        // In a wide time-lapse, the labels already show the votes.
+        const hasPhone = !(facts.isTimeLapse && layout === WIDE);
         const isHidden = deciding !== null && deciding !== id;
         // A label would cross the outline of a hiker who waits to be clicked.
         const isSpeaking =
@@ -408,10 +419,10 @@ function Picture(given: PictureProps<Mountain>) {
             )}
             {hasWalked(hiker) && (
               <At x={layout.hikers[i]![0]} y={layout.hikers[i]![1]} scale={props}>
-                <Tent />
+                {ending === "coins" ? <Coin value={hiker.value} size={64} /> : <Tent />}
               </At>
             )}
-            {phone && (!hasWalked(hiker) || backers > 1) && (
+            {phone && hasPhone && (!hasWalked(hiker) || backers > 1) && (
               <At x={phone[0]} y={phone[1]}>
                 <Phone
                   hiker={backers > 1 ? { ...hiker, step: "proposing" } : hiker}

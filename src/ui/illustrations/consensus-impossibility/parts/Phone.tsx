@@ -73,7 +73,9 @@ export function Phone({
   isHidden,
   time,
 }: PhoneProps) {
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge } = useEnvironment();
+  // A final challenge has rounds of its own.
+  const title = `${isChallenge ? "Try" : "Round"} ${round}`;
   const status = nodeOf(id)?.status ?? "up";
   const [width, height] = phoneSize(row, senders.length);
   const isOff = status === "crashed" && !isHidden;
@@ -119,9 +121,7 @@ export function Phone({
         (isForChild ? <Emblem name="zzz" y={height / 2} /> : <EmptyBattery y={height / 2} />)}
       {isHidden && <Text y={height / 2} text={"You\ncan’t\nsee this"} size={13} />}
       {isOn && isSittingOut && <At y={15}>{stopwatch}</At>}
-      {isOn && !isSittingOut && round > 0 && (
-        <Text y={14} text={`Round ${round}`} size={13} hue="gray" />
-      )}
+      {isOn && !isSittingOut && round > 0 && <Text y={14} text={title} size={13} hue="gray" />}
       {isOn && <Text y={30} text={heading} size={13} />}
       {isOn && step === "decided" && <Token y={(height + 36) / 2} value={value} size={1.9 * row} />}
       {isOn &&

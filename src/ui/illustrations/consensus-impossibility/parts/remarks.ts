@@ -17,7 +17,11 @@ export function endingOf(facts: Mountain, running: readonly Hiker[]) {
   if (running.length === 0 || running.some(({ hasArrived }) => !hasArrived)) return null;
   if (facts.decisions.length > 1) return "split";
   if (hasGoneWrong(facts)) return "missed";
-  return running.length < facts.hikers.length ? "partial" : "rescued";
+  if (running.length < facts.hikers.length) return "partial";
+  if (!facts.isHostile) return "rescued";
+  if (doCoinsMatch(facts)) return "coins";
+  // The scheduler can still stall this fallback if the inputs are different.
+  return facts.fallback === 1 ? "lucky" : "rescued";
 }
 
 /** Returns what the scheduler says about the run, if anything. */
