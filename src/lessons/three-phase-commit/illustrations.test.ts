@@ -99,7 +99,7 @@ test("a backup loses its crown when it follows the majority's decision", () => {
 
 test("attempt numbers appear once a backup takes over", () => {
   expect(factsAt("7-quorums", 1.7, "street")).toHaveProperty("shops.0.record", "pre-commit");
-  expect(factsAt("7-quorums", 2.9, "islands")).toMatchObject({
+  expect(factsAt("7-quorums", 2.9, "attempts")).toMatchObject({
     shops: [{ record: "pre-commit #0" }, { record: "pre-abort #4" }, { record: "pre-abort #4" }],
     attempts: [3, 4, null],
   });

@@ -31,6 +31,8 @@ export interface Islands {
   readonly shops: readonly Shop[];
   /** The number of the last attempt that each shop started, or null if it hasn't taken over. */
   readonly attempts: readonly (number | null)[];
+  /** Whether the picture compares the attempts' numbers, instead of the sizes of the two sides. */
+  readonly isNumbered: boolean;
 }
 
 const participants = nodeSelectors<Participant>(PARTICIPANT);
@@ -192,6 +194,20 @@ const silence = (id: string, isSynchronous: boolean) =>
     facts: isSynchronous,
   }));
 
+const islands = (id: string, isNumbered: boolean) =>
+  figureMetric(id, (world): Illustration<Islands> => {
+    const { shops } = threePhaseStreet(world);
+    const attempts = shops.map(
+      (shop) => participants.getContext(world.node(shop.id))?.started?.attempt ?? null,
+    );
+    return {
+      type: "illustration",
+      name: "three-phase-commit/islands",
+      title: isNumbered ? "Which log should a later backup follow?" : "Which side can decide?",
+      facts: { shops, attempts, isNumbered },
+    };
+  });
+
 export const closeUps = [
   silence("fail-stop", true),
   silence("too-slow", false),
@@ -205,16 +221,6 @@ export const closeUps = [
     title: "When does the coordinator crash?",
     facts: null,
   })),
-  figureMetric("islands", (world): Illustration<Islands> => {
-    const { shops } = threePhaseStreet(world);
-    const attempts = shops.map(
-      ({ id }) => participants.getContext(world.node(id))?.started?.attempt ?? null,
-    );
-    return {
-      type: "illustration",
-      name: "three-phase-commit/islands",
-      title: "Which side can decide?",
-      facts: { shops, attempts },
-    };
-  }),
+  islands("islands", false),
+  islands("attempts", true),
 ];

@@ -20,22 +20,18 @@ import { PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
 /** These places and widths are fractions of the picture's width. */
 const COLUMNS = [0.16, 0.54, 0.84];
 const ISLANDS = [
-  { left: 0.005, span: 0.31, text: "1 of 3:\ntoo few", hue: "warning" },
-  { left: 0.385, span: 0.61, text: "2 of 3:\na majority", hue: "good" },
+  { left: 0.005, span: 0.31, text: "1 of 3:\ntoo few", age: "Older:\nloses", hue: "warning" },
+  { left: 0.385, span: 0.61, text: "2 of 3:\na majority", age: "Newer:\nwins", hue: "good" },
 ] as const;
 
-function Picture({ facts: { shops, attempts }, width, height, messages }: PictureProps<Islands>) {
+function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
+  const { shops, attempts, isNumbered } = facts;
   const [zoom, size] = width > 500 ? [1.6, 20] : [1, 13];
   const [ground, road] = [0.61 * height, 0.87 * height];
-  const hasPreAbort = shops.some(({ state }) => state === "abortable");
-  const headingOf = (state: string): string => {
-    if (!hasPreAbort || state === "uncertain") return "Log";
-    return state === "abortable" ? "Log (newer)" : "Log (older)";
-  };
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
-      {ISLANDS.map(({ left, span, text, hue }) => (
+      {ISLANDS.map(({ left, span, text, age, hue }) => (
         <At key={hue} x={left * width}>
           <Scenery y={8} width={span * width} height={height - 16} rx={28} fill={SCENERY.sand} />
           <Scenery
@@ -49,7 +45,7 @@ function Picture({ facts: { shops, attempts }, width, height, messages }: Pictur
           <Text
             x={(span * width) / 2}
             y={0.12 * height}
-            text={text}
+            text={isNumbered ? age : text}
             hue={hue}
             size={size + 3}
             weight={800}
@@ -72,7 +68,7 @@ function Picture({ facts: { shops, attempts }, width, height, messages }: Pictur
             state={state}
           />
           {isBackup && <Crown x={-0.09 * width} y={0.25 * height} size={26 * zoom} />}
-          {isBackup && state === "abortable" && (
+          {isNumbered && isBackup && state === "abortable" && (
             <Explained as="Attempt: each takeover gets its own number, and a higher one is newer">
               <Chip
                 x={-0.09 * width + 16 * zoom}
@@ -84,18 +80,17 @@ function Picture({ facts: { shops, attempts }, width, height, messages }: Pictur
               />
             </Explained>
           )}
-          <Text y={0.655 * height} text={headingOf(state)} size={size} />
+          <Text y={0.655 * height} text="Log" size={size} />
           <Chip
             y={0.73 * height}
-            // The attempts' numbers matter only once the logs conflict.
-            text={(hasPreAbort ? record : record?.replace(/ #\d+$/, "")) ?? "empty"}
+            text={(isNumbered ? record : record?.replace(/ #\d+$/, "")) ?? "empty"}
             hue={hueOfWord(state)}
             look="solid"
             size={size}
           />
         </At>
       ))}
-      {shops[0]?.isBackup && (
+      {!isNumbered && shops[0]?.isBackup && (
         <Bubble
           x={COLUMNS[0]! * width}
           y={0.79 * height}

@@ -171,12 +171,12 @@ function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>)
       />
       {isSynchronous && (
         <At x={reachOf(LIMIT) * width + 10} y={34 + band + axis}>
-          <path d={`M0 0 V${-52 * zoom}`} strokeWidth={5} style={{ stroke: color("bad") }} />
+          <path d={`M0 0 V${-52 * zoom}`} strokeWidth={5} style={{ stroke: color("blue") }} />
           <Chip
             x={-38 * zoom}
             y={-55 * zoom}
             text="Delay limit"
-            hue="bad"
+            hue="blue"
             look="solid"
             size={13 * zoom}
           />

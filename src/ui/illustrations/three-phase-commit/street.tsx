@@ -82,7 +82,6 @@ function Picture(props: PictureProps<Street>) {
   // A sign shows that finishing without the coordinator is a success, whichever way the decision went.
   const isUnblocked =
     !isLab &&
-    isFull &&
     isDown &&
     props.deciding === null &&
     survivors.length > 1 &&
@@ -91,9 +90,10 @@ function Picture(props: PictureProps<Street>) {
     (isOn || survivors.every(({ state }) => state === "aborted"));
   const isUnited = isFull && props.deciding === null && isAgreed(props.facts);
   const isOff = wantsCommit && survivors.some(({ state }) => state === "aborted");
+  const isShort = isNarrow || !isFull;
   const relief = isForChild
     ? "Not stuck!"
-    : isNarrow
+    : isShort
       ? "Not blocked"
       : `Not blocked: the survivors ${isOn ? "commit" : "unlock"}`;
   const unity = isForChild
@@ -102,6 +102,12 @@ function Picture(props: PictureProps<Street>) {
       ? "No split"
       : "No split: all three shops agree";
   const isStuck = props.deciding === null && isBlocked(props.facts, props.messages);
+  // On a phone's strip, Alice's complaint needs the room.
+  const isJammed = isStuck && !isForChild && !isChallenge && (isFull || !isNarrow);
+  const jam = isShort ? "Blocked" : "Blocked: Monday stays locked";
+  const sign = isFull
+    ? { x: props.width / 2, y: top - (isNarrow ? 42 : 58), size: isNarrow ? 13 : 18 }
+    : { x: isNarrow ? 135 : 184, y: isNarrow ? 28 : 20, size: isNarrow ? 15 : 18 };
   const facts = {
     ...props.facts,
     shops: shops.map((shop) => ({
@@ -116,7 +122,11 @@ function Picture(props: PictureProps<Street>) {
   const isAboutToAsk = isFull && !isLab && !isChallenge && !alice?.waitingSince && !alice?.outcomes;
   return (
     <>
-      <streetDrawing.Picture {...props} facts={facts} messages={isSolo ? [] : messagesOf(props)} />
+      <streetDrawing.Picture
+        {...props}
+        facts={facts}
+        messages={isSolo || isJammed ? [] : messagesOf(props)}
+      />
       {isAboutToAsk && (
         <Bubble
           x={client[0]}
@@ -135,14 +145,12 @@ function Picture(props: PictureProps<Street>) {
           size={15}
         />
       )}
-      {(isOff || isUnblocked || isUnited) && (
+      {(isOff || isJammed || isUnblocked || isUnited) && (
         <Chip
-          x={props.width / 2}
-          y={top - (isNarrow ? 42 : 58)}
-          text={isOff ? "The party is off" : isUnblocked ? relief : unity}
-          hue={isOff ? "bad" : "good"}
+          {...sign}
+          text={isOff ? "The party is off" : isJammed ? jam : isUnblocked ? relief : unity}
+          hue={isOff || isJammed ? "bad" : "good"}
           look="solid"
-          size={isNarrow ? 13 : 18}
         />
       )}
       <Handle setting="crack" at={crackAt} isBare />
