@@ -27,6 +27,13 @@ test("the shop's ledger hides the secret block until it replaces the payment", (
   expect(marks(6.82, "ledger")).toEqual(["pays shop", "pays self"]);
 });
 
+test("the shop's ledger shows a failed attack only after it's abandoned", () => {
+  const states = (seconds: number) =>
+    factsAt("6-three-confirmations", seconds, "ledger").blocks.flatMap(({ state }) => state ?? []);
+  expect(states(9.4)).toEqual([]);
+  expect(states(17)).toEqual(["gone", "gone", "gone"]);
+});
+
 test.each([
   ["nothing before the payment is in a block", "5-one-coin-twice", 4, []],
   ["the payment’s block and the ones after it", "6-three-confirmations", 9.4, [2, 3, 4]],

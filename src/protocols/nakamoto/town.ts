@@ -212,13 +212,15 @@ export const published = viewOf("published", (facts) =>
   }),
 );
 
-/** Shows only the shop's own branch, and the block of a payment that it lost. */
+/** Shows only the shop's own branch, and the blocks that were abandoned. */
 export const ledger = viewOf("ledger", (facts, world) => {
   const chain = shops.getContext(shops.one(world))?.chain ?? EMPTY;
   const own = new Set([GENESIS, ...Array.from(downFrom(chain), ({ id }) => id)]);
   return pictureOf("Who gets the coin?", {
     ...facts,
-    blocks: facts.blocks.filter(({ id, conflict }) => own.has(id) || conflict === true),
+    blocks: facts.blocks.filter(
+      ({ id, conflict, state }) => own.has(id) || conflict === true || state === "gone",
+    ),
     headline: facts.sale === "reversed" ? facts.headline : null,
   });
 });

@@ -62,7 +62,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <ExampleTag x={width - 8} y={0.13 * height} anchor="end" size={13} />
       {nonces.map((nonce, i) => {
         const hash = hashes[i + 1]!;
-        const hue = hash < TARGET ? "good" : "bad";
+        const hue = hash < TARGET ? "good" : "gray";
         return (
           <At key={i} y={0.255 * height + row * (i + 0.5)}>
             <Panel

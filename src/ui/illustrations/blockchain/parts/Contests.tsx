@@ -9,7 +9,6 @@ import {
   Explained,
   Head,
   hueOf,
-  Mark,
   Panel,
   SCENERY,
   Text,
@@ -79,7 +78,7 @@ export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) 
         <Chip
           y={-0.28 * height}
           text={isForChild ? "Start with 00\nto win!" : "Target: a hash\nbelow 100 wins"}
-          hue="good"
+          hue="gray"
           size={font}
         />
         <At y={0.08 * height}>
@@ -135,17 +134,16 @@ export function Election({ facts: { miners, customer }, width, height }: Contest
         y={top - 6}
         width={COLUMNS * cell + 20}
         height={ROWS * cell + 12}
-        hue="bad"
+        hue="warning"
       />
       <Chip
         x={left + (COLUMNS * cell) / 2}
         y={top - 24}
         text={`${customer} wins: ${COLUMNS * ROWS} fake votes`}
-        hue="bad"
+        hue="warning"
         look="solid"
         size={font}
       />
-      <Mark kind="cross" x={width - 16} y={top - 12} size={1.4 * font} />
       {Array.from({ length: COLUMNS * ROWS }, (_, i) => (
         <At
           key={i}

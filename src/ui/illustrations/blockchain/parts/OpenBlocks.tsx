@@ -12,7 +12,7 @@ export function OpenBlocks({ blocks, width, height }: OpenBlocksProps) {
   const [side, row] = [Math.min(230, 0.41 * width), height / 6];
   const size = width > 500 ? 19 : 13;
   const leftOf = (i: number): number => width / 2 + (i === 0 ? -side - 0.07 * width : 0.07 * width);
-  const hueOfBlock = ({ isValid, ink }: OpenBlock) => (isValid ? hueOf(ink) : "bad");
+  const hueOfBlock = ({ isValid, ink }: OpenBlock) => (isValid ? hueOf(ink) : "warning");
   const [older, newer] = blocks;
   const isLinked = older?.hash === newer?.previous;
   return (
@@ -21,7 +21,7 @@ export function OpenBlocks({ blocks, width, height }: OpenBlocksProps) {
         const hue = hueOfBlock(block);
         const fields = [
           ["previous", block.previous, i === 1 ? hueOf(older!.ink) : "gray"],
-          ["reward", block.pays, block.isValid ? "gray" : "bad"],
+          ["reward", block.pays, block.isValid ? "gray" : "warning"],
           ["nonce", String(block.nonce), "gray"],
           ["hash", block.hash, hue],
         ] as const;
