@@ -60,7 +60,7 @@ function Sender({
 }
 
 function Cell({ sent, plan: { column, row, icon } }: { sent: Grid["sent"]; plan: Plan }) {
-  const fill = sent[0] ? tint(sent[0].type === "Election" ? "purple" : "good", 0.22) : SURFACE;
+  const fill = sent[0] ? tint(sent[0].type === "Election" ? "purple" : "blue", 0.22) : SURFACE;
   return (
     <>
       <rect

@@ -14,7 +14,7 @@ import {
 } from "../kit/index.ts";
 import { Cables } from "./parts/Cables.tsx";
 import { Grumble } from "./parts/Grumble.tsx";
-import { describeMembers, leadersOf, viewerOf } from "./parts/members.ts";
+import { describeMembers, isElecting, leadersOf, viewerOf } from "./parts/members.ts";
 import { Payments } from "./parts/Payments.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 import { Cost } from "./parts/Tallies.tsx";
@@ -98,6 +98,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Payments
           payers={payers}
           rent={rent}
+          isElecting={isElecting(members)}
           crownOf={({ id, rank }) => [
             xOf(ids.indexOf(id)) - (isWide ? 28 : 17),
             floor - base - rank * shelf - (isWide ? 62 : 37),
@@ -142,6 +143,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             rent={rent}
             isBrief={!isWide}
             isHigh
+            isElecting={isElecting(members)}
             shortfall={isForChild ? null : facts.shortfall}
             isStuck={
               facts.isDeadlocked ||

@@ -4,7 +4,7 @@ const PER_LAYER = 7;
 
 /** Draws Maya behind a pile that has one envelope for each message. The origin is the bottom center. */
 export function Mail({ count, size }: { readonly count: number; readonly size: number }) {
-  const mood = count < 15 ? "neutral" : count < 21 ? "worried" : "sad";
+  const mood = count < 15 ? "neutral" : "worried";
   return (
     <>
       <Person id="Maya" y={-size / 2} size={size} mood={mood} />

@@ -42,11 +42,12 @@ interface PaymentsProps {
   readonly rent: number;
   /** Returns the left edge of a leader's crown. */
   readonly crownOf: (member: Member) => Point;
+  readonly isElecting: boolean;
   readonly isWide: boolean;
 }
 
 /** Draws an arrow from each crown to its payment, which is next to Maya. Without a leader, the payment's place is empty. */
-export function Payments({ payers, rent, crownOf, isWide }: PaymentsProps) {
+export function Payments({ payers, rent, crownOf, isElecting, isWide }: PaymentsProps) {
   const { isChallenge } = useEnvironment();
   const { left, top, pitch } = isWide ? WIDE : NARROW;
   const right = left + BILL_WIDTH;
@@ -58,7 +59,7 @@ export function Payments({ payers, rent, crownOf, isWide }: PaymentsProps) {
         y={top}
         anchor="start"
         text={`$${rent} due`}
-        hue="bad"
+        hue={isElecting ? "gray" : "bad"}
         look="open"
         size={isWide ? 15 : 13}
       />

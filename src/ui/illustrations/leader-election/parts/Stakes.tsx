@@ -8,6 +8,7 @@ import {
   Person,
   SCENERY,
   Text,
+  tint,
   useEnvironment,
 } from "../../kit/index.ts";
 import { Bill, BILL_WIDTH } from "./Payments.tsx";
@@ -19,6 +20,8 @@ interface StakesProps {
   readonly isBrief?: boolean;
   /** Puts the verdict next to the roof, instead of under the house, and leaves the bills to `Payments`. */
   readonly isHigh?: boolean;
+  /** Says that an election is under way, so that having no leader isn't a failure. */
+  readonly isElecting?: boolean;
   /** Says that waiting won’t get the rent paid. */
   readonly isStuck: boolean;
   /** Hides who leads, from a learner who is making a decision. */
@@ -29,7 +32,7 @@ interface StakesProps {
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
 export function Stakes(props: StakesProps) {
-  const { leaders, rent, isBrief, isHigh, isStuck, isHidden, shortfall } = props;
+  const { leaders, rent, isBrief, isHigh, isElecting, isStuck, isHidden, shortfall } = props;
   const { isForChild, isCut, isChallenge } = useEnvironment();
   const payers = isHidden ? [] : leaders;
   const count = payers.length;
@@ -39,16 +42,22 @@ export function Stakes(props: StakesProps) {
     : isForChild
       ? (["No ball yet", "One ball. Play!"][count] ?? `${count} balls!`)
       : ([
-          isStuck ? "Unpaid: late fee!" : isHigh ? "No leader, so no one pays!" : "Rent unpaid",
+          isStuck
+            ? "Unpaid: late fee!"
+            : isElecting
+              ? "Electing a leader…"
+              : isHigh
+                ? "No leader, so no one pays!"
+                : "Rent unpaid",
           isHigh ? "One leader pays" : `Maya pays $${rent}`,
         ][count] ??
         `${isSplit ? "Split brain: Maya pays" : isHigh ? `${count} leaders would pay` : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
   const verdict = shortfall ?? outcome;
   // A ring starts without a leader, so that isn't a failure until its election is stuck.
-  const isPending = count === 0 && !isStuck && (!isHigh || isForChild);
+  const isPending = count === 0 && !isStuck && (!isHigh || isForChild || isElecting);
   const hue = isHidden ? "gray" : isPending || shortfall ? "warning" : count === 1 ? "good" : "bad";
   const look = hue === "good" || hue === "bad" ? "solid" : "soft";
-  const mood = count === 0 && !isStuck ? "worried" : count === 1 ? "happy" : "sad";
+  const mood = isPending || (isHidden && !isStuck) ? "worried" : count === 1 ? "happy" : "sad";
   const isCrowded = count > 3;
   const billWidth =
     BILL_WIDTH + 8 * Math.max(0, ...leaders.map(({ rank }) => String(rank).length - 1));
@@ -58,7 +67,7 @@ export function Stakes(props: StakesProps) {
         {!isForChild && <Person id="Maya" x={20} y={22} size={40} mood={mood} />}
         <Chip
           x={isForChild ? 4 : 40}
-          y={22}
+          y={isHigh ? 12 : 22}
           anchor="start"
           text={verdict}
           hue={hue}
@@ -90,7 +99,13 @@ export function Stakes(props: StakesProps) {
       ) : (
         <>
           <g strokeWidth={2} style={{ stroke: EDGE }}>
-            <rect x={10} y={38} width={88} height={76} style={{ fill: SCENERY.paper }} />
+            <rect
+              x={10}
+              y={38}
+              width={88}
+              height={76}
+              style={{ fill: look === "solid" ? tint(hue, 0.35) : SCENERY.paper }}
+            />
             <path d="M0 40 L54 4 L108 40 Z" style={{ fill: SCENERY.velvet }} />
           </g>
           <Person id="Maya" x={54} y={79} size={68} mood={mood} />

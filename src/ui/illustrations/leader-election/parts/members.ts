@@ -37,3 +37,8 @@ export const viewerOf = (
 
 export const describeMembers = (members: readonly Member[]): string =>
   members.map((member) => `${member.id}: ${statusOf(member) || "idle"}.`).join(" ");
+
+/** Returns whether no one leads yet, but a candidate is working on it. */
+export const isElecting = (members: readonly Pick<Member, "state">[]): boolean =>
+  members.some(({ state }) => state === "candidate") &&
+  members.every(({ state }) => state !== "leader");
