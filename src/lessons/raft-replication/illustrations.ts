@@ -184,7 +184,7 @@ export const illustrations = [
   trainsMetric("copies-applied", "copies", { hasCalendars: true }),
   trainsMetric("check", "check"),
   trainsMetric("two-trains", null, { only: ["n1", "n4"] }),
-  pairMetric("repair", "Later, a leader steps back to where the logs match", "check", ["n1", "n3"]),
+  pairMetric("repair", "A leader steps back to where the logs match", "check", ["n1", "n3"]),
   pairMetric("catch-up", "The leader and one follower, up close", null, ["n3", "n5"]),
   overlap,
 ];

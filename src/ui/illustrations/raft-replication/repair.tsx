@@ -103,7 +103,7 @@ function Log({
             conflicts={entry.index === conflict}
           />
           {entry.index === conflict && (
-            <Text y={52} text={isForChild ? "differs" : "wrong\nterm"} hue="bad" />
+            <Text y={52} text={isForChild ? "differs" : "wrong\nterm"} />
           )}
         </At>
       ))}
@@ -123,7 +123,7 @@ function Delivery({
   const { after, cargo } = follower;
   const { xOf, pitch } = grid;
   if (message.from === follower.id) {
-    const hue = message.label === "ok" ? "good" : "bad";
+    const hue = message.label === "ok" ? "good" : "warning";
     return (
       <At x={xOf(isChecking ? follower.nextIndex - 1 : 3.8)} y={200 - 56 * message.progress}>
         <Arrow from={[0, 0]} to={[0, -42]} hue={hue} />
@@ -156,9 +156,6 @@ function Delivery({
               : `only if you have\n#${after.index} from term ${after.term}`
           }
         />
-      )}
-      {isChecking && !isForChild && left > 200 && (
-        <Chip x={left - 6} y={39} anchor="end" text="prevLogIndex, prevLogTerm" size={13} />
       )}
       {cargo.map((entry, i) => (
         <At key={i} x={xOf(after.index + 1 + i)}>
@@ -204,7 +201,8 @@ function Check({
         )}
       </>
     );
-  const hue = isRejected ? "bad" : "warning";
+  // A rejection is a normal step of a repair, so it isn't red.
+  const hue = isRejected ? "warning" : "gray";
   const isMissing = isRejected && follower.nextIndex - 1 > endOf(follower);
   return (
     <At x={xOf(follower.nextIndex - 1)}>
@@ -216,13 +214,13 @@ function Check({
         rx={8}
         style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
       />
-      {isMissing && <Mark kind="cross" y={BOTTOM} size={28} />}
+      {isMissing && <Chip y={BOTTOM} text="none" look="open" />}
       <Text y={302} text={isMissing ? "missing!" : isRejected ? "" : "match?"} />
     </At>
   );
 }
 
-/** Draws the leader's `nextIndex`, with a cross at each value that it has ruled out since its term's first entry. */
+/** Draws the leader's `nextIndex`, with a dot at each value that it has ruled out since its term's first entry. */
 function Pointer({ leader, follower: { nextIndex }, grid: { xOf } }: Pair) {
   const first = leader.log.find(({ term }) => term === leader.term)?.index ?? 0;
   return (
@@ -237,7 +235,7 @@ function Pointer({ leader, follower: { nextIndex }, grid: { xOf } }: Pair) {
                 to={[xOf(index - 1) + (index === nextIndex + 1 ? 38 : 12), 0]}
                 hue="purple"
               />
-              <Mark kind="cross" x={xOf(index)} size={17} />
+              <circle cx={xOf(index)} r={5} style={{ fill: color("purple") }} />
             </g>
           ),
       )}

@@ -137,6 +137,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
         width={width}
         height={banner}
         isHidden={deciding !== null}
+        awaitsBand
       />
       {counted.map((index) => (
         <rect

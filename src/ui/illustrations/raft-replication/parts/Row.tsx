@@ -93,7 +93,9 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   const hue = isVote
     ? hueOfVote(wordFor(message), train, yard)
     : isBack
-      ? hueOfMessage(message)
+      ? message.label === "ok"
+        ? "blue"
+        : hueOfMessage(message)
       : "ink";
   const reach = isBack ? Math.min(26, trunk - x - length) : Math.min(26, x - stop);
   return (
@@ -155,7 +157,7 @@ function Signal(props: RowProps) {
       <Chip
         {...place}
         text={isWide ? `cut off from ${yard.hub}` : "cut off"}
-        hue="bad"
+        hue="gray"
         look="open"
       />
     );
@@ -335,6 +337,7 @@ export function Row(props: RowProps) {
                     height={car}
                     isCommitted={index <= train.commitIndex}
                     conflicts={conflicts}
+                    isPromised={index <= train.commitIndex || text === yard.show}
                   />
                 </At>
               </Explained>

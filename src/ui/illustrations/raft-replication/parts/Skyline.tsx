@@ -56,13 +56,15 @@ interface VenueProps {
   readonly isShow: boolean;
   /** Whether someone in the band flew to the wrong city. */
   readonly isStoodUp: boolean;
+  /** Whether the show's sign is green. */
+  readonly isOn: boolean;
   readonly visitors: readonly TourClient[];
   readonly width: number;
   readonly height: number;
 }
 
 /** Draws a stage with its fans and the clients who flew there. The origin is the middle of its base. */
-function Venue({ city, isShow, isStoodUp, visitors, width, height }: VenueProps) {
+function Venue({ city, isShow, isStoodUp, isOn, visitors, width, height }: VenueProps) {
   const { isForChild } = useEnvironment();
   const [half, top] = [width / 2, 12 - height];
   const isEmpty = !isShow && visitors.some(({ state }) => state === "misled");
@@ -125,7 +127,7 @@ function Venue({ city, isShow, isStoodUp, visitors, width, height }: VenueProps)
       <Chip
         y={top}
         text={isShow ? `show: ${city}` : saysEmpty ? `${city}: empty` : city}
-        hue={isEmpty ? "bad" : isShow ? "good" : "gray"}
+        hue={isEmpty ? "bad" : isShow && isOn ? "good" : "gray"}
         look="solid"
         size={13}
       />
@@ -141,10 +143,13 @@ interface SkylineProps {
   readonly from: number;
   /** Hides the venues, for a learner who can't know where the show is. */
   readonly isHidden: boolean;
+  /** Keeps the show's sign gray until someone in the band gets there and no one is stranded. */
+  readonly awaitsBand?: boolean;
 }
 
 /** Draws the sky, the city of the confirmed show, and another city if someone flew there. */
-export function Skyline({ tour: { show, clients }, width, height, from, isHidden }: SkylineProps) {
+export function Skyline({ tour, width, height, from, isHidden, awaitsBand }: SkylineProps) {
+  const { show, clients } = tour;
   const astray = clients.find(({ flewTo, state }) => flewTo !== show && state === "misled");
   const cities = isHidden ? [] : [astray?.flewTo, show].filter((city) => typeof city === "string");
   const slot = Math.min(170, (width - from) / 2);
@@ -162,6 +167,7 @@ export function Skyline({ tour: { show, clients }, width, height, from, isHidden
             city={city}
             isShow={city === show}
             isStoodUp={Boolean(astray?.flewTo)}
+            isOn={!awaitsBand || (!astray && clients.some(({ flewTo }) => flewTo === show))}
             visitors={clients.filter(({ flewTo }) => flewTo === city)}
             width={slot - 12}
             height={height - 5}

@@ -114,10 +114,13 @@ interface CarProps extends Box {
   readonly isCommitted: boolean;
   /** Whether the newest leader has a different entry at this index. */
   readonly conflicts: boolean;
+  /** Whether losing this entry would be a failure, which makes a conflict red. */
+  readonly isPromised?: boolean;
 }
 
 /** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
-export function Car({ entry: { term, text }, isCommitted, conflicts, width, height }: CarProps) {
+export function Car({ entry, isCommitted, conflicts, isPromised, width, height }: CarProps) {
+  const { term, text } = entry;
   const { isForChild, measure } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
@@ -142,7 +145,7 @@ export function Car({ entry: { term, text }, isCommitted, conflicts, width, heig
         strokeDasharray={isCommitted ? undefined : "5 4"}
         style={{
           fill: isCommitted ? shade(hue) : tint(hue, 0.2),
-          stroke: conflicts ? color("bad") : shade(hue),
+          stroke: conflicts ? color(isPromised ? "bad" : "ink") : shade(hue),
         }}
       />
       <Text
