@@ -14,6 +14,12 @@ test("a lost ack gets Ann a second ticket", () => {
   expect(factsAt("4-ack-lost", 4.97).fans).toMatchObject([{ name: "Ann", tickets: 2 }]);
 });
 
+test("the same crash loses Ann's job only if the broker deletes it on delivery", () => {
+  expect(factsAt("3-ack-first", 5.2, "crash").fans).toMatchObject([{ state: "lost" }]);
+  expect(factsAt("3-ack-last", 1.6, "crash").fans).toMatchObject([{ state: "waiting" }]);
+  expect(factsAt("3-ack-last", 5.2, "crash").fans).toMatchObject([{ tickets: 1 }]);
+});
+
 test("the broker has a job only once a send gets through", () => {
   expect(factsAt("1-challenge", 1.5).lastStored).toBeNull();
   expect(factsAt("1-challenge", 2.2).lastStored).toBe("p1.1");

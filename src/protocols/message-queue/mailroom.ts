@@ -220,13 +220,25 @@ function ruleOf({ hasRejected }: History, world: World): string {
   return hasRejected ? "A full queue rejects new jobs" : "The queue keeps each job until its ack";
 }
 
+interface Options extends Partial<Pick<Illustration, "name" | "title">> {
+  readonly hasBin?: boolean;
+  readonly isLab?: boolean;
+  readonly hasTimers?: boolean;
+}
+
 /**
  * Creates the picture, in which `hasBin` shows even an empty dead-letter queue, and `title` replaces the broker's rule.
- * It's null if the workers don't fit.
+ * `name` gives the facts to another drawing. The picture is null if the workers don't fit.
  */
 export const mailroom = (
   id: string,
-  { hasBin = false, isLab = false, hasTimers = true, title = "" } = {},
+  {
+    hasBin = false,
+    isLab = false,
+    hasTimers = true,
+    title = "",
+    name = "message-queue/mailroom",
+  }: Options = {},
 ) =>
   defineMetric<History>({
     id,
@@ -286,7 +298,7 @@ export const mailroom = (
         ? null
         : {
             type: "illustration",
-            name: "message-queue/mailroom",
+            name,
             title: title || ruleOf(history, world),
             facts: factsOf(history, { hasBin, isLab, hasTimers }, world),
           },

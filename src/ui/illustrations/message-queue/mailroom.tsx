@@ -21,7 +21,7 @@ import {
 } from "../kit/index.ts";
 import { Belt, FATES } from "./parts/Belt.tsx";
 import { Box, gripOf } from "./parts/Box.tsx";
-import { endingOf } from "./parts/endings.ts";
+import { endingOf, isJobLost } from "./parts/endings.ts";
 import { TimeoutBar } from "./parts/Plan.tsx";
 import { Spot } from "./parts/Spot.tsx";
 import { Website, Worker } from "./parts/Staff.tsx";
@@ -294,6 +294,7 @@ function Picture(props: PictureProps<Mailroom>) {
                 isWide={isWide}
                 isUnseen={isSecret}
                 isStranded={facts.isOutOfMemory}
+                isJobLost={isJobLost(desk, facts)}
                 isDuplicate={facts.fans.some(
                   (one) => one.name === desk.job?.name && one.tickets > 1,
                 )}

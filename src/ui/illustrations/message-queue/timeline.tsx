@@ -41,7 +41,6 @@ interface RoundProps {
 function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
   const { sent, due, arrives, received, done, crashed, ackDue, ackLost, acked } = round;
   const isInTime = acked !== undefined && acked <= due;
-  const hue = isInTime ? "good" : "orange";
   const bar = (from: number, to: number, middle: number) => ({
     x: xAt(from),
     y: middle - half,
@@ -63,11 +62,11 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
       <rect
         {...bar(sent, due, top)}
         strokeWidth={1.5}
-        style={{ fill: tint(hue, 0.06), stroke: color(hue) }}
+        style={{ fill: tint("orange", 0.06), stroke: color("orange") }}
       />
       <rect
         {...bar(sent, Math.min(time, due, acked ?? due), top)}
-        style={{ fill: tint(hue, 0.4) }}
+        style={{ fill: tint("orange", 0.4) }}
       />
       {wait > (isCutOff ? 100 : 34) && (
         <Text

@@ -71,6 +71,8 @@ interface WorkerProps {
   readonly isStranded: boolean;
   /** Whether its job has been done more than once. */
   readonly isDuplicate: boolean;
+  /** Whether no copy of its job is left anywhere. */
+  readonly isJobLost: boolean;
 }
 
 /** Draws a worker whose desk is centered on x = 0 and stands on y = 0. */
@@ -82,6 +84,7 @@ export function Worker({
   hasTimer,
   isStranded,
   isDuplicate,
+  isJobLost,
 }: WorkerProps) {
   const { nodeOf, isForChild, isLab } = useEnvironment();
   const node = nodeOf(id);
@@ -175,7 +178,7 @@ export function Worker({
           {work === "stuck" && job.name === "Ann" && !isLab && (
             <Emblem name="cat" x={6 * zoom} y={-41 * zoom} size={42 * zoom} />
           )}
-          {work === "dropped" && (
+          {work === "dropped" && isJobLost && (
             <Mark kind="cross" x={30 * zoom} y={-22 * zoom} size={22 * zoom} />
           )}
           {share !== null && (
@@ -186,7 +189,7 @@ export function Worker({
                   y={-10}
                   text={`${Math.max(0.1, (timer.due - time) / 1e6).toFixed(1)} s left`}
                   size={13}
-                  hue="good"
+                  hue="blue"
                 />
               )}
               <rect width={60 * zoom} height={7} rx={3.5} style={{ fill: SCENERY.stone }} />
@@ -194,7 +197,7 @@ export function Worker({
                 width={60 * zoom * Math.max(0, share)}
                 height={7}
                 rx={3.5}
-                style={{ fill: color("good") }}
+                style={{ fill: color("blue") }}
               />
             </At>
           )}
