@@ -1,6 +1,7 @@
 /** Collects the facts for the pictures that each explain one idea. */
 import {
   figureMetric,
+  fixedPicture,
   defineChecks,
   numberOf,
   type Illustration,
@@ -68,6 +69,10 @@ const routing = (id: string, hasFilters: boolean) =>
 
 /** These pictures show cases that the lesson doesn't simulate. */
 export const whatIfs = [
+  fixedPicture("direct-calls", {
+    name: "publish-subscribe/direct",
+    title: "What if there were no broker?",
+  }),
   routing("flooding", false),
   routing("routing", true),
   figureMetric("cleanup", (): Illustration<null> => ({

@@ -2,6 +2,7 @@
 import type { Reader, Topic } from "../../../protocols/publish-subscribe/topic.ts";
 import {
   At,
+  Bubble,
   Clickable,
   color,
   EDGE,
@@ -13,7 +14,6 @@ import {
   Panel,
   SCENERY,
   Scenery,
-  SURFACE,
   Text,
   tint,
   Token,
@@ -26,15 +26,15 @@ import { Lawn } from "./parts/Lawn.tsx";
 import { Log } from "./parts/Log.tsx";
 import { SessionBar } from "./parts/Plan.tsx";
 import { comparesDelivery, PushOrPull } from "./parts/PushOrPull.tsx";
+import { wasRescued } from "./parts/recovery.ts";
 import { isRush, WaitingLine } from "./parts/Rush.tsx";
+import { Shop, SHOP } from "./parts/Shop.tsx";
 import { Silence } from "./parts/Silence.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
 
 /** The broker's top and bottom, the subscribers' top, and the floor. Then the widths of the shop, the sign, and a station. */
 const WIDE = { roof: 62, base: 224, heads: 284, floor: 376, shop: 124, sign: 250, station: 208 };
 const NARROW = { roof: 42, base: 166, heads: 208, floor: 276, shop: 72, sign: 170, station: 116 };
-const SHOP = "shop";
-const STRIPES = 6;
 const COUPON_VALUE = 20;
 
 /** Returns the messages that carry events or commits, with short labels. Those that match `extra` appear only in flight. */
@@ -52,49 +52,6 @@ function shown(
     )
     .filter(({ to, fate }) => to !== SHOP && !(hidesLost && fate === "lost"))
     .map((one) => ({ ...one, label: one.value ?? one.label.replace(/:.*/, "") }));
-}
-
-/** Draws a storefront from its top left corner. `loss` is what duplicate coupons have cost, in dollars. */
-function Shop({
-  width,
-  height,
-  loss,
-}: {
-  readonly loss: number;
-  readonly width: number;
-  readonly height: number;
-}) {
-  const isDown = useEnvironment().nodeOf(SHOP)?.status === "crashed";
-  const stripe = width / STRIPES;
-  return (
-    <LabNode id={SHOP} x={-3} y={-2} width={width + 6} height={height + 4}>
-      <g strokeWidth={1.6} style={{ stroke: EDGE }}>
-        <rect
-          x={3}
-          y={4}
-          width={width - 6}
-          height={height - 4}
-          style={{ fill: loss > 0 ? tint("bad", 0.25) : SCENERY.paper }}
-        />
-        {Array.from({ length: STRIPES }, (_, i) => (
-          <path
-            key={i}
-            d={`M${i * stripe} 0 h${stripe} v${0.22 * height} a${stripe / 2} ${0.14 * height} 0 0 1 ${-stripe} 0 Z`}
-            style={{ fill: i % 2 ? SURFACE : color(isDown ? "gray" : "orange") }}
-          />
-        ))}
-      </g>
-      <Text
-        x={width / 2}
-        y={0.69 * height}
-        text={loss === 0 ? SHOP : `${width > 100 ? `${SHOP}: ` : ""}−$${loss}`}
-        hue={loss > 0 ? "bad" : undefined}
-        size={width > 100 ? 18 : 13}
-        weight={800}
-      />
-      {isDown && <Mark kind="cross" x={width} y={10} />}
-    </LabNode>
-  );
 }
 
 /** Draws the broker's logs from their top left corner. */
@@ -123,7 +80,9 @@ function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "wid
 /** Draws the logs alone, or above two mailers and their customer, to compare two runs. */
 function Strip({ facts, width, height }: PictureProps<Topic>) {
   const hasMailers = facts.focus === "steps";
+  const { isForChild } = useEnvironment();
   const order = facts.orders.at(-1);
+  const isRescued = order !== undefined && wasRescued(order, facts);
   return (
     <>
       <Scenery
@@ -143,7 +102,17 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
         ))}
       {hasMailers && order && (
         <At x={0.84 * width} y={0.75 * height}>
-          <Customer order={order} width={width / 3} now={null} />
+          <Customer order={order} width={width / 3} now={null} isRescued={isRescued} />
+          {!isForChild && (isRescued || order.isSkipped) && (
+            <Bubble
+              x={-12}
+              y={width > 500 ? -34 : -28}
+              shift={width > 500 ? -10 : -22}
+              text={isRescued ? "Late, but I got it!" : "Where’s my coupon?"}
+              hue={isRescued ? "good" : "bad"}
+              size={width > 500 ? 20 : 13}
+            />
+          )}
         </At>
       )}
     </>

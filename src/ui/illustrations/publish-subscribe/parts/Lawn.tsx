@@ -1,6 +1,7 @@
 /** The lawn under the subscribers, where the customers wait for their coupons. */
 import type { Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import { At, Bubble, Emblem, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { wasRescued } from "./recovery.ts";
 import { LONG_WAIT } from "./Rush.tsx";
 import { Customer } from "./Subscribers.tsx";
 
@@ -58,7 +59,7 @@ function remarkOf(coupons: number, isStuck: boolean): string | null {
 
 /** Draws the customers in a row that is centered on y = 0. */
 export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const { focus, orders, shelves } = facts;
   const isWide = width > 500;
   if (deciding !== null || orders.length === 0) {
@@ -93,7 +94,9 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
       focus === "lag"
         ? time - order.placed > LONG_WAIT
         : shelves[order.partition]?.isStalled === true;
-    const remark = canSpeak && remarkOf(order.coupons, isStuck);
+    const isRescued = !isChallenge && wasRescued(order, facts);
+    const remark =
+      canSpeak && (isRescued ? "Late, but I got it!" : remarkOf(order.coupons, isStuck));
     return (
       <At key={id} x={canSpeak ? x + 60 : x}>
         <Customer
@@ -103,9 +106,18 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
           width={room}
           now={focus === "lag" ? time : null}
           isStuck={isStuck}
+          isRescued={isRescued}
         />
         {isCleared && <Emblem name="party-popper" x={96} size={44} />}
-        {remark && <Bubble x={-92} side="left" text={remark} size={17} />}
+        {remark && (
+          <Bubble
+            x={-92}
+            side="left"
+            text={remark}
+            hue={isRescued ? "good" : undefined}
+            size={17}
+          />
+        )}
       </At>
     );
   });

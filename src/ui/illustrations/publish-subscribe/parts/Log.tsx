@@ -188,7 +188,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
           size={16}
         />
       )}
-      {name === "Log" && isWide && lag > 0 && (
+      {name === "Log" && isWide && lag > (isChallenge ? 0 : 1) && (
         <At y={floor + 17}>
           <path
             d={`M${xAt(committed) + 3} -7 V0 H${xAt(length) - 3} V-7`}

@@ -38,7 +38,7 @@ export function Mailbox({ isOn }: { readonly isOn: boolean }) {
 }
 
 /** Draws a monitor that stands on y = 0. */
-function Monitor({ isOn }: { readonly isOn: boolean }) {
+export function Monitor({ isOn }: { readonly isOn: boolean }) {
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: SCENERY.metal }}>
       <path d="M-15 0 l4 -6 h6 v-8 h10 v8 h6 l4 6 Z" />
@@ -57,7 +57,7 @@ function Monitor({ isOn }: { readonly isOn: boolean }) {
 }
 
 /** Draws three boxes of stock that stand on y = 0. */
-function Boxes() {
+export function Boxes() {
   return ["M-29 -28", "M1 -28", "M-14 -56"].map((corner) => (
     <path
       key={corner}
@@ -125,9 +125,11 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
   const isRepeat = facts.orders.some(
     ({ key, coupons, mailer }) => key === task.name && coupons > 1 && mailer === id,
   );
+  // A commit is good news only if the coupon went out.
+  const commitHue = task.commit === "saved" && !task.isSent ? "warning" : COMMITS[task.commit];
   const steps = [
     { text: "Send", hue: !task.isSent ? "gray" : isRepeat ? "bad" : "good" },
-    { text: task.commit === "refused" ? "Refused" : "Commit", hue: COMMITS[task.commit] },
+    { text: task.commit === "refused" ? "Refused" : "Commit", hue: commitHue },
   ] as const;
   return (commitsFirst ? steps.toReversed() : steps).map(({ text, hue }, i) => (
     <Chip
@@ -146,7 +148,7 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
 export function Station(props: StationProps) {
   const { facts, reader, width, isUnseen } = props;
   const { id, kind, names, generation, isInSetup } = reader;
-  const { nodeOf, isForChild } = useEnvironment();
+  const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const status = isUnseen ? "up" : (nodeOf(id)?.status ?? "up");
   const isWide = width > 150;
   const [half, top, zoom] = isWide ? [width / 2, -24, 1] : [width / 2, -19, 0.72];
@@ -174,6 +176,8 @@ export function Station(props: StationProps) {
   const hasMissed = reader.missed.length > 0;
   const blank = hasMissed ? `missed\n${reader.missed.join(", ")}` : "nothing";
   const outcome = status === "up" && !isUnseen ? recoveryOf(facts, reader) : undefined;
+  const recovered =
+    outcome === "good" && !isChallenge ? facts.readers.flatMap(({ missed }) => missed) : [];
   const prop = isForChild ? (
     <Head id={id} y={-28} size={54} mood={status === "up" ? "happy" : "asleep"} />
   ) : kind === "mailer" ? (
@@ -220,12 +224,28 @@ export function Station(props: StationProps) {
           size={26 * zoom}
         />
       )}
+      {outcome && (
+        <Mark
+          kind={outcome === "good" ? "check" : "cross"}
+          x={half - 6}
+          y={top - 64 * zoom}
+          size={26 * zoom}
+        />
+      )}
       <At x={width > 80 ? 0.18 * width : 4} y={top}>
         {isUnseen && <Mark kind="unknown" y={-26} size={30} />}
         {!isUnseen &&
           kind === "mailer" &&
           !isInSetup &&
-          (isIdle ? (
+          (recovered.length > 0 ? (
+            <Text
+              y={-24}
+              text={`caught up\n${recovered.join(", ")}`}
+              max={0.6 * width}
+              size={isWide ? 16 : 13}
+              hue="good"
+            />
+          ) : isIdle ? (
             <Emblem name="hot-beverage" y={-20 * zoom} size={40 * zoom} />
           ) : (
             <Work {...props} />
@@ -363,10 +383,20 @@ interface CustomerProps {
   readonly now: number | null;
   /** Whether the order is held up. */
   readonly isStuck?: boolean;
+  /** Whether the coupon arrived despite a crash. */
+  readonly isRescued?: boolean;
 }
 
 /** Draws a customer and their coupons, centered on the origin. */
-export function Customer({ order, earlier = [], tally, width, now, isStuck }: CustomerProps) {
+export function Customer({
+  order,
+  earlier = [],
+  tally,
+  width,
+  now,
+  isStuck,
+  isRescued,
+}: CustomerProps) {
   const { key, coupons, placed, served } = order;
   const isWide = width > 150;
   // The first of two coupons for one order is legitimate.
@@ -387,12 +417,13 @@ export function Customer({ order, earlier = [], tally, width, now, isStuck }: Cu
     ? -Math.max(tally ? 52 : 36, 25 * shown.length + 2)
     : -Math.max(27, 23.5 * shown.length - 3);
   const isWronged = !tally && shown.some((one) => one.isSkipped || one.coupons > 1);
+  const card = isWronged ? "bad" : isRescued ? "good" : null;
   const [left, right] = isWide
     ? [face - 32, 35 + 25 * shown.length]
     : [face - 18, 21 + 23.5 * shown.length];
   return (
     <>
-      {isWronged && (
+      {card && (
         <rect
           x={left}
           y={isWide ? -31 : -25}
@@ -400,7 +431,7 @@ export function Customer({ order, earlier = [], tally, width, now, isStuck }: Cu
           height={isWide ? 62 : 50}
           rx={10}
           strokeWidth={2.5}
-          style={{ fill: tint("bad", 0.25), stroke: color("bad") }}
+          style={{ fill: tint(card, 0.25), stroke: color(card) }}
         />
       )}
       <CustomerHead name={key} x={face} size={isWide ? 52 : 30} mood={mood} />
