@@ -47,6 +47,9 @@ const showtime = fixedPicture("showtime", {
   title: "How many rounds until everyone knows?",
 });
 
+const alone = fixedPicture("alone", { name: "gossip/alone", title: "What if only Ava sends?" });
+const tree = fixedPicture("tree", { name: "gossip/tree", title: "What if fans formed a tree?" });
+
 export const scenario = lesson({
   id: "gossip",
   ...variantFor(100),
@@ -59,7 +62,7 @@ export const scenario = lesson({
     "everyone-hears": ["Some nodes missed the update", "Someone missed the news!"],
     "nothing-forgotten": ["Every copy of an update was lost", "Everyone forgot the news!"],
   },
-  metrics: [spreading, groups, infections, showtime, ...illustrations],
+  metrics: [spreading, groups, infections, showtime, alone, tree, ...illustrations],
   faults: { ...DEFAULT_FAULTS, loss: 0.5, duplication: 0.3, drift: 0, down: 5 },
   renderers: { [MEMBER]: memberRenderer },
   legend: epidemicLegend,

@@ -238,10 +238,12 @@ function Messages(props: Props) {
   const isPale = (call: Call) =>
     chains.length > 0 ? !chains.includes(call) : call.round < roundAt(props);
   const paleOpacity = chains.length > 0 ? 0.16 : facts.view === "trail" ? 0.6 : 0.28;
+  // A final challenge keeps gossiping after the last fan has heard, and it should still end on the stage.
+  const hasArrived = useful.length > 0 || (isChallenge && !facts.overrun);
   // The stage would hide the crosses of lost messages.
   const isComplete =
     focus === null &&
-    useful.length > 0 &&
+    hasArrived &&
     facts.fans.every(({ news }) => news) &&
     calls.every(({ result }) => result !== "lost");
   const isDecided = flying.length === 0 && (isComplete || facts.winner !== null);

@@ -1,5 +1,5 @@
 /** Where the fans stand around the square. */
-import type { Crowd } from "../../../../protocols/epidemic/crowd.ts";
+import type { Audience } from "../../../../protocols/epidemic/crowd.ts";
 import type { PictureProps, Point } from "../../kit/index.ts";
 
 /** The order in which 20 fans stand, clockwise from the left. The five that a partition cuts off stand together. */
@@ -33,7 +33,12 @@ function spotOf(id: string, count: number): Point {
 }
 
 /** Returns where the fans stand, and the paths between them, which stay inside the square. */
-export function placesOf({ facts, width, height, deciding }: PictureProps<Crowd>) {
+export function placesOf({
+  facts,
+  width,
+  height,
+  deciding,
+}: Pick<PictureProps<Audience>, "facts" | "width" | "height" | "deciding">) {
   const isFew = facts.fans.length <= FEW.length;
   const size = (width > 500 ? 50 : 30) * (isFew ? 1.7 : 1);
   const [rx, ry] = [width / 2 - 0.6 * size - 8, (height - HEADER - 1.2 * size - 20) / 2];
