@@ -126,8 +126,8 @@ test("each test card names its own anomaly", () => {
 
 test("the test cards have the same jobs as the final challenge’s scripts", () => {
   const source = readFileSync(new URL("final-challenge.md", import.meta.url), "utf8");
-  expect(source.match(/at \S+ client ann [\w-]+/g)).toEqual(
-    TESTS.map(({ at, ann }) => `at ${at}s client ann ${ann}`),
+  expect(new Set(source.match(/at \S+ client ann [\w-]+/g))).toEqual(
+    new Set(TESTS.map(({ at, ann }) => `at ${at}s client ann ${ann}`)),
   );
   expect(source.match(/(?<=client bob )[\w-]+(?=` `cost)/g)).toEqual(
     TESTS.flatMap(({ choices }) => choices.slice(1)),

@@ -130,7 +130,9 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const isFooled =
     !facts.showsAll &&
     facts.steps.some(({ by, anomaly }) => anomaly === "lost update" || (by === id && anomaly));
-  const answer = isFooled && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
+  // One doctor's commit isn't a happy ending yet, so its bubble doesn't turn green.
+  const isPlain = isFooled || (!facts.showsAll && outcome === "committed" && !isSettled(facts));
+  const answer = isPlain && !node?.waitingSince ? node?.outcomes?.latest.text : undefined;
   const reaction = isDown || deciding !== null ? null : reactionOf(side, props);
   const isAnswered = props.messages.some(({ to, fate }) => to === id && fate === "flying");
   // A bubble about a read would lag behind the notes, which already show a later step.
@@ -470,7 +472,7 @@ function Picture(props: Props) {
       {desk > 0 && (
         <>
           <At x={middle} y={beds}>
-            <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} />
+            <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} isStrip={isStrip} />
             {!isStrip && <Arrivals facts={facts} width={width} />}
           </At>
           <At y={desk}>

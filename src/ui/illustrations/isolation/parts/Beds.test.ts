@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import { scenario } from "../../../../lessons/isolation/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
-import { outcomeOf } from "./Beds.tsx";
+import { isFedByRetry, outcomeOf } from "./Beds.tsx";
 
 test.each([
   ["1-lost-update", 1.3, undefined],
@@ -15,4 +15,14 @@ test.each([
 ])("in %s at %s s, the database's outcome is %s", (run, seconds, outcome) => {
   const { facts } = figureOf(play(scenario, `${run}.txt`, seconds), "ward") as Illustration<Ward>;
   expect(outcomeOf(facts)).toBe(outcome);
+});
+
+test.each([
+  ["1-lost-update", 2.9, false],
+  ["2-read-committed", 2.4, false],
+  ["9-admissions", 1.9, false],
+  ["9-admissions", 2.9, true],
+])("in %s at %s s, a retry has fed the latest patient: %s", (run, seconds, expected) => {
+  const { facts } = figureOf(play(scenario, `${run}.txt`, seconds), "ward") as Illustration<Ward>;
+  expect(isFedByRetry(facts)).toBe(expected);
 });

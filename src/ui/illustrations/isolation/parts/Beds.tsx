@@ -81,6 +81,13 @@ export function outcomeOf(facts: Ward): "bad" | "good" | undefined {
   return isSettled(facts) ? "good" : undefined;
 }
 
+/** Returns whether the latest patient has dinner because their doctor's transaction was aborted and retried. */
+export const isFedByRetry = (facts: Ward): boolean =>
+  facts.table === "count" &&
+  outcomeOf(facts) === "good" &&
+  facts.doctors.every(({ write }) => write !== null) &&
+  facts.steps.some(({ by, kind }) => kind === "abort" && by === facts.steps.at(-1)!.by);
+
 /** Draws a bed, seen from its foot. It's empty without a mood. */
 function Bed({ patient, mood }: { readonly patient: number; readonly mood: Mood | null }) {
   return (
@@ -227,7 +234,16 @@ function Dog({ facts, step }: { readonly facts: Ward; readonly step: number }) {
 }
 
 /** Draws a row of beds, centered on its origin. */
-export function Beds({ facts, width }: { readonly facts: Ward; readonly width: number }) {
+export function Beds({
+  facts,
+  width,
+  isStrip,
+}: {
+  readonly facts: Ward;
+  readonly width: number;
+  /** Whether the beds share a wide strip with the doctors. */
+  readonly isStrip: boolean;
+}) {
   const { table, rows, admitted } = facts;
   const count = Number(rows["patients"]);
   const patients = table === "ICU" ? [0, 1] : latestOf(facts);
@@ -240,12 +256,24 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
     const isThere = name ? Boolean(rows[name]) : i < admitted;
     const isPhantom = name === "Lee" && facts.steps.some(({ anomaly }) => anomaly === "phantom");
     const hasDinner = table === "count" && i < count;
+    const isWronged =
+      table === "count" ? isHungry || !isThere : table === "on call" && isAbandoned(facts);
+    const isSpared = place === length - 1 && isFedByRetry(facts);
+    const hue = isWronged ? "bad" : isSpared ? "good" : null;
+    // A label is wider than a small bed, so it goes below the bed and ends at its right edge.
+    const label = (y: number) =>
+      ({
+        ...(step > 70
+          ? { y: y * step }
+          : { x: step / 2, y: 0.5 * step + 4, anchor: "end" as const }),
+        look: "solid",
+        size: 13,
+      }) as const;
+    const hasLabel = step > 70 || (isStrip && place === length - 1);
     return (
       <At key={i} x={(place - (length - 1) / 2) * step}>
         <At scale={step / 76}>
-          {(table === "count"
-            ? isHungry || !isThere
-            : table === "on call" && isAbandoned(facts)) && (
+          {hue && (
             <rect
               x={-37}
               y={-36}
@@ -253,7 +281,7 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
               height={74}
               rx={10}
               strokeWidth={3}
-              style={{ fill: tint("bad", 0.25), stroke: color("bad") }}
+              style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
             />
           )}
           <Bed
@@ -276,12 +304,9 @@ export function Beds({ facts, width }: { readonly facts: Ward; readonly width: n
             </Explained>
           )}
         </At>
-        {isHungry && step > 70 && (
-          <Chip y={0.39 * step} text="hungry!" hue="bad" look="solid" size={13} />
-        )}
-        {hasDinner && !isThere && step > 70 && (
-          <Chip y={-0.18 * step} text="nobody!" hue="bad" look="solid" size={13} />
-        )}
+        {hasLabel && isHungry && <Chip {...label(0.39)} text="hungry!" hue="bad" />}
+        {hasLabel && isSpared && <Chip {...label(0.39)} text="yum!" hue="good" />}
+        {hasLabel && hasDinner && !isThere && <Chip {...label(-0.18)} text="nobody!" hue="bad" />}
         {name && isThere && <Chip y={0.24 * step} text={name} size={13} />}
       </At>
     );

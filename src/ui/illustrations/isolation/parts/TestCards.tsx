@@ -36,7 +36,7 @@ export function TestCards({ tests, width, height }: TestCardsProps) {
           key={ann}
           x={step * (i + 0.5)}
           y={height / 2}
-          text={`ann ${labelOf(ann)}\nalone`}
+          text={`ann ${labelOf(ann)}\nno test`}
           hue="gray"
           size={size}
         />
