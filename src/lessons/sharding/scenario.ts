@@ -23,6 +23,7 @@ import {
   lobby,
   modulo,
   partitions,
+  rush,
   scan,
   shardKey,
 } from "../../protocols/sharding/crowds.ts";
@@ -122,6 +123,8 @@ export const scenario = lesson({
     "Bug: no fence, so the old owner accepts the write": "A clerk who doesn’t stop",
     "One table of packages, split across four shards":
       "Dinner goes to the city on the panda’s card",
+    "Can the table keep up with its readers?": "How long is the line?",
+    "One table of packages, on one machine for now": "One clerk has all the cards",
     ranges: "piles",
     Shard: "Clerk",
     shard: "clerk",
@@ -154,6 +157,7 @@ export const scenario = lesson({
     ...metrics,
     depot,
     handover,
+    rush,
     crowd,
     ...limitedCrowds,
     lobby,

@@ -200,6 +200,16 @@ export const limitedCrowds = [
   limitedCrowd("first-storm", { "hot-range": 45 }),
   limitedCrowd("busy-week", { "hot-range": 38, salted: 40 }),
 ];
+/** Shows only the counters and their crowds, for the lesson's first comparison. */
+export const rush = {
+  ...crowd,
+  id: "rush",
+  figure: (loads: Loads, world: World): Illustration<Crowd> => ({
+    ...crowdIn(loads, world),
+    name: "sharding/rush",
+    title: "Can the table keep up with its readers?",
+  }),
+};
 export const hall = { ...crowd, id: "hall", figure: hallIn };
 export const lobby = { ...crowd, id: "lobby", figure: lobbyIn };
 

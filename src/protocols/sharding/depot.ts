@@ -96,6 +96,8 @@ export function countersIn(world: World): Counter[] {
 const routesOf = (map: Cache["cache"]): Route[] =>
   map.slice(0, MAX_LISTED).map((range) => ({ range: formatRange(range), owner: range.owner }));
 
+const UNSPLIT = "One table of packages, on one machine for now";
+
 /** Defines a picture of the counters with these IDs. `unfenced` is its title when the fence is off. */
 const depotOf = (id: string, title: string, shown: readonly NodeId[], unfenced = title) =>
   defineChecks<typeof logEvents>().defineMetric<
@@ -132,7 +134,7 @@ const depotOf = (id: string, title: string, shown: readonly NodeId[], unfenced =
       return {
         type: "illustration",
         name: "sharding/depot",
-        title: ruleOn(world.settings, FENCE) ? title : unfenced,
+        title: counters.length === 1 ? UNSPLIT : ruleOn(world.settings, FENCE) ? title : unfenced,
         facts: {
           counters: counters.filter((counter) => shown.includes(counter.id)),
           map: routesOf(mapIn(world)),

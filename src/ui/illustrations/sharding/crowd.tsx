@@ -16,11 +16,8 @@ import {
 import { Booth, hueOfShard, Ranges, Room, Stock } from "./parts/Booth.tsx";
 import { Cause } from "./parts/Cause.tsx";
 import { Attractions, Cuts } from "./parts/Cuts.tsx";
-import { isBalanced, SHORT_LINE } from "./parts/loads.ts";
+import { isBalanced, PER_VISITOR, SHORT_LINE, SWAMPED } from "./parts/loads.ts";
 import { Chart, Visitors } from "./parts/Reads.tsx";
-
-/** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
-const [PER_VISITOR, SWAMPED] = [4, 50];
 
 /** The most ranges that a counter lists, and the height of each one. */
 const [MAX_RANGES, ROW] = [3, 22];

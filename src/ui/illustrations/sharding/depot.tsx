@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Clickable,
+  color,
   Emblem,
   Explained,
   Link,
@@ -25,6 +26,18 @@ import { Signpost } from "./parts/Signpost.tsx";
 
 /** Returns the key that a handover between two shards is about. */
 const focusOf = (counters: readonly Counter[]) => (counters.length === 2 ? 420 : undefined);
+
+/** The legend's entries for an outdated row. A copy isn't served yet, so it does no harm. */
+const STALE = {
+  row: {
+    as: "Stale row: it doesn’t have the latest write",
+    forChild: "Uh-oh: this card has old news",
+  },
+  copy: {
+    as: "Stale copy: it still needs the latest write",
+    forChild: "Clock: this copy has old news",
+  },
+} as const;
 
 /** Draws a shard's ranges, and its rows as cards. */
 function Shelves({
@@ -73,11 +86,12 @@ function Shelves({
               latest &&
               city !== latest &&
               (panda.isSaved || standing === "copy") && (
-                <Explained
-                  as="Stale row: it doesn’t have the latest write"
-                  forChild="Uh-oh: this card has old news"
-                >
-                  <Mark kind="alert" x={box / 2 - 2} size={0.75 * step} />
+                <Explained {...STALE[standing === "copy" ? "copy" : "row"]}>
+                  <Mark
+                    kind={standing === "copy" ? "waiting" : "alert"}
+                    x={box / 2 - 2}
+                    size={0.75 * step}
+                  />
                 </Explained>
               )}
           </Clickable>
@@ -119,9 +133,8 @@ function Routes({
   );
 }
 
-/** Returns a clerk's mood, which depends only on the clerk's own ranges. A small booth has no room for sweat. */
-function moodOf({ ranges }: Counter, isWide: boolean) {
-  if (isWide && ranges.some(({ standing }) => standing === "fenced")) return "worried";
+/** Returns a clerk's mood, which depends only on the clerk's own ranges. */
+function moodOf({ ranges }: Counter) {
   return ranges.every(({ standing }) => standing === "served") ? "happy" : "neutral";
 }
 
@@ -180,6 +193,8 @@ function Picture(props: PictureProps<Depot>) {
     ? facts.panda.dinner === null && isCutEitherWay("s2", "s3")
     : messages.some(({ to, fate }) => to === "dir" && fate === "lost");
   const panda = { ...facts.panda, isStranded };
+  // The client learns a second range only after the old owner has refused her write.
+  const isRerouted = isPair && facts.cache.length > 1;
   const isHungry = verdictOn(panda).hue === "bad";
   const boothWidth = isPair ? (isWide ? 224 : 122) : width / 4 - (isWide ? 16 : 4);
   const xOf = (i: number) =>
@@ -239,7 +254,7 @@ function Picture(props: PictureProps<Depot>) {
           width={boothWidth}
           height={booth}
           hasFreeCorner={you !== counter.id}
-          mood={deciding ? "neutral" : isHungry ? "sad" : moodOf(counter, isWide)}
+          mood={deciding ? "neutral" : isHungry ? "sad" : moodOf(counter)}
         >
           {hasRoomForStock(counter) && (!deciding || deciding === counter.id) && (
             <At y={booth - 37}>
@@ -253,6 +268,21 @@ function Picture(props: PictureProps<Depot>) {
           )}
         </Booth>
       ))}
+      {facts.counters.length === 1 &&
+        [1, 2, 3].map((i) => (
+          <At key={i} x={xOf(i)} y={12}>
+            <rect
+              x={3 - boothWidth / 2}
+              width={boothWidth - 6}
+              height={booth}
+              rx={6}
+              strokeWidth={2}
+              strokeDasharray="7 6"
+              style={{ fill: "none", stroke: color("gray") }}
+            />
+            <Text y={booth / 2} text={"Opening\nsoon"} size={isWide ? 18 : 13} hue="gray" />
+          </At>
+        ))}
       {isPair && isWide && !deciding && facts.counters.some(({ rows }) => rows.length > 0) && (
         <At x={width / 2} y={floor}>
           <Signpost counters={facts.counters} />
@@ -282,7 +312,12 @@ function Picture(props: PictureProps<Depot>) {
       </Machine>
       {!deciding && (
         <At x={width - islands - 6} y={lower}>
-          <Islands panda={panda} width={islands} height={height - lower - 7} />
+          <Islands
+            panda={panda}
+            isRescued={isRerouted}
+            width={islands}
+            height={height - lower - 7}
+          />
         </At>
       )}
       <Person

@@ -45,10 +45,13 @@ export function Wail() {
 /** Draws a map with the panda in its real city, and its dinner in the city that the table names. */
 export function Islands({
   panda,
+  isRescued,
   width,
   height,
 }: {
   readonly panda: Plight;
+  /** Whether the panda came close to missing its dinner. An ordinary dinner isn't green. */
+  readonly isRescued: boolean;
   readonly width: number;
   readonly height: number;
 }) {
@@ -62,6 +65,7 @@ export function Islands({
   });
   const [home, dinner] = [CITIES[panda.city ?? ""], CITIES[panda.dinner ?? ""]];
   const { text, hue } = verdictOn(panda);
+  const isOutcome = hue === "bad" || (hue === "good" && isRescued);
   return (
     <>
       <rect
@@ -114,8 +118,8 @@ export function Islands({
           x={width / 2}
           y={height - 17}
           text={text}
-          hue={hue}
-          look="solid"
+          hue={isOutcome ? hue : "gray"}
+          look={isOutcome ? "solid" : "soft"}
           size={15}
           width={width - 10}
         />

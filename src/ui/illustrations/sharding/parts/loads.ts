@@ -3,6 +3,8 @@ import type { Crowd, Hall } from "../../../../protocols/sharding/crowds.ts";
 
 /** No line is long if every shard gets at most this percentage of the reads. */
 export const SHORT_LINE = 35;
+/** The percentage of the reads that one visitor stands for, and the one at which a shard is swamped. */
+export const [PER_VISITOR, SWAMPED] = [4, 50];
 /** A cluster is jammed if it does less than this fraction of its machines' work. */
 const EFFICIENT = 0.7;
 
