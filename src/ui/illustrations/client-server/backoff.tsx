@@ -1,136 +1,28 @@
 /** A toy in which the learner stretches the waits between three retries, so that they outlast an outage. */
-import {
-  Arrow,
-  At,
-  Chip,
-  Emblem,
-  ExampleTag,
-  Person,
-  SCENERY,
-  Text,
-  tint,
-  type Drawing,
-  type PictureProps,
-} from "../kit/index.ts";
+import { At, ExampleTag, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { useDial } from "../kit/use-dial.ts";
-import { attemptsWith, FIRST_WAIT, REOPENS, SHOWTIME, type Attempts } from "./parts/backoff.ts";
-import { Cards, Note } from "./parts/props.tsx";
+import { attemptsWith, FIRST_WAIT, REOPENS, SHOWTIME } from "./parts/backoff.ts";
+import { LIMIT, RetryRow, scaleOf } from "./parts/RetryRow.tsx";
+import { Cards } from "./parts/props.tsx";
 
 const FACTORS = [1, 1.5, 2, 2.5, 3];
-/** The most retries that the learner's app sends. */
-const LIMIT = 3;
-/** The length of the timeline, in seconds. */
-const SPAN = 59;
-
-function verdictOf({ sends, outcome }: Attempts): string {
-  if (outcome === "gave up") return "Out of retries, and it’s still down!";
-  return outcome === "served"
-    ? `In at ${sends.at(-1)} s, with ${sends.length - 1} retries`
-    : `In at ${sends.at(-1)} s, but the movie started!`;
-}
-
-interface RowProps {
-  readonly title: string;
-  readonly attempts: Attempts;
-  readonly xOf: (second: number) => number;
-  readonly height: number;
-  readonly size: number;
-}
-
-/** Draws one app's requests on a timeline, below the origin. */
-function Row({ title, attempts, xOf, height, size }: RowProps) {
-  const { sends, outcome } = attempts;
-  const isServed = outcome === "served";
-  const isFrugal = sends.length - 1 <= LIMIT;
-  const [top, line, bottom] = [0.4 * height, 0.73 * height, 0.94 * height];
-  const note = 0.85 * (xOf(FIRST_WAIT) - xOf(0));
-  const zones = [
-    { from: -2, to: REOPENS, name: "Box office down", fill: tint("bad", 0.14) },
-    { from: REOPENS, to: SHOWTIME, name: "Open", fill: tint("good", 0.2) },
-    { from: SHOWTIME, to: SPAN, name: "Jaws is on", fill: SCENERY.night },
-  ];
-  return (
-    <>
-      <Person
-        id="c1"
-        x={14 + 0.15 * height}
-        y={0.21 * height}
-        size={0.3 * height}
-        mood={isServed ? "happy" : "sad"}
-      />
-      <Text x={22 + 0.3 * height} y={0.11 * height} anchor="start" text={title} size={size} />
-      <g aria-live="polite">
-        <Chip
-          x={22 + 0.3 * height}
-          y={0.27 * height}
-          anchor="start"
-          text={verdictOf(attempts)}
-          size={size}
-          hue={!isServed ? "bad" : isFrugal ? "good" : "warning"}
-          look={isServed && isFrugal ? "solid" : "soft"}
-        />
-      </g>
-      {zones.map(({ from, to, name, fill }) => (
-        <g key={name}>
-          <rect
-            x={xOf(from)}
-            y={top}
-            width={xOf(to) - xOf(from)}
-            height={bottom - top}
-            style={{ fill }}
-          />
-          <Text x={xOf((from + to) / 2)} y={top + 0.8 * size} text={name} size={size - 1} />
-        </g>
-      ))}
-      <g opacity={0.25}>
-        <Emblem name="shark" x={xOf((SHOWTIME + SPAN) / 2)} y={line} size={0.3 * height} />
-      </g>
-      {sends.map((at, i) => {
-        const previous = sends[i - 1];
-        return (
-          <g key={i}>
-            <Note x={xOf(at)} y={line} size={note} isRetry={i > 0} />
-            {previous !== undefined && (
-              <>
-                <Arrow
-                  from={[xOf(previous), line - 0.4 * note]}
-                  to={[xOf(at), line - 0.4 * note]}
-                  bend={0.06 * height}
-                  width={1.8}
-                />
-                {(i === 1 || at - previous > FIRST_WAIT) && (
-                  <Text
-                    x={xOf((previous + at) / 2)}
-                    y={bottom - 0.8 * size}
-                    text={`${at - previous} s`}
-                    size={size - 1}
-                  />
-                )}
-              </>
-            )}
-          </g>
-        );
-      })}
-    </>
-  );
-}
 
 function Picture({ width, height }: PictureProps<null>) {
   const dial = useDial("Backoff", FACTORS, 1, (factor) => `× ${factor}`);
   const size = width > 500 ? 18 : 14;
-  const xOf = (second: number) => 12 + ((width - 24) * (second + 2)) / (SPAN + 2);
+  const xOf = scaleOf(width);
   const row = { xOf, size, height: (height - 6) / 2 };
   const lastOf = (factor: number) => attemptsWith(factor, LIMIT).sends.at(-1)!;
   return (
     <>
       <Cards rows={2} width={width} height={height} />
       <At y={4}>
-        <Row title="Same wait, no limit" attempts={attemptsWith(1, Infinity)} {...row} />
+        <RetryRow title="Same wait, no limit" attempts={attemptsWith(1, Infinity)} {...row} />
       </At>
       <ExampleTag x={width - 14} y={22} anchor="end" size={13} />
       <At y={4 + row.height}>
-        <Row
+        <RetryRow
           title={`${LIMIT} retries, each wait × ${dial.value}`}
           attempts={attemptsWith(dial.value, LIMIT)}
           {...row}

@@ -159,7 +159,8 @@ function remarkOf({ open, last, sold }: Customer, mood: Mood, isLookup: boolean)
 
 function Picture(props: PictureProps<Office>) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { you, nodeOf, isLab, isForChild, isPlanning, isCutEitherWay } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, isChallenge, isPlanning, isCutEitherWay } =
+    useEnvironment();
   const { timeout } = facts;
   // While the learner plans, Alice stands alone, which leaves room for the plan.
   const { customers, load } = isPlanning
@@ -226,16 +227,19 @@ function Picture(props: PictureProps<Office>) {
         const to: Point = along(from, wicket, (end - jack) / (wicket[0] - jack));
         const mine = messages.filter((one) => one.from === id || one.to === id);
         const fallen = mine.filter(({ fate }) => fate === "lost");
-        const mood =
-          status === "up"
-            ? moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts)
-            : "asleep";
+        const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
+        // In the final challenge, giving up on a purchase is the goal, because Alice can look up her ticket later.
+        const isSpared = isChallenge && isUnserved && !facts.isLookup;
+        const reaction = isSpared
+          ? "neutral"
+          : moodOf(isBlind ? { ...customer, sold: 0 } : customer, time, facts);
+        const mood = status === "up" ? reaction : "asleep";
         const remark =
           isAlone &&
           isWide &&
           isTall &&
           status === "up" &&
-          remarkOf(customer, mood, facts.isLookup);
+          (isSpared ? "I’ll look\nit up." : remarkOf(customer, mood, facts.isLookup));
         const hasTimeline = isSolo && !isBlind && !isForChild && customer.trips.length > 0;
         // Once the ticket arrives, only the timeline keeps the lost messages.
         const isSettled = isSolo && customer.open === 0 && customer.last === "answered";
@@ -248,8 +252,8 @@ function Picture(props: PictureProps<Office>) {
               // A request that has reached a paused server is on the cart.
               ...mine.filter(({ fate, progress }) => fate === "flying" && progress < 1),
             ];
-        const isUnserved = sold === 1 && customer.open === 0 && customer.last === "gave up";
         const hasComplaint = isUnserved || (sold > 1 && customer.ended !== null);
+        const complaint = !isUnserved ? "Paid twice!" : isWide ? "Paid, no ticket!" : "No ticket!";
         return (
           <g key={id}>
             {remark && <Bubble x={10 + 0.4 * size} y={y - size / 2 - 4} text={remark} size={17} />}
@@ -308,8 +312,8 @@ function Picture(props: PictureProps<Office>) {
                     : phoneY + 0.3 * phone + 6
                 }
                 anchor="start"
-                text={!isUnserved ? "Paid twice!" : isWide ? "Paid, no ticket!" : "No ticket!"}
-                hue="bad"
+                text={isSpared ? "Paid once" : complaint}
+                hue={isSpared ? "good" : "bad"}
                 look="solid"
                 size={isWide ? 18 : 13}
               />

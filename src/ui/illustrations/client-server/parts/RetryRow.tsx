@@ -1,0 +1,107 @@
+/** One app's retries during an outage, on a timeline. */
+import { Arrow, Chip, Emblem, Person, SCENERY, Text, tint } from "../../kit/index.ts";
+import { FIRST_WAIT, REOPENS, SHOWTIME, type Attempts } from "./backoff.ts";
+import { Note } from "./props.tsx";
+
+/** The most retries that the learner's app sends. */
+export const LIMIT = 3;
+/** The length of the timeline, in seconds. */
+const SPAN = 59;
+
+/** Returns a function that places a second on the timeline of a picture this wide. */
+export function scaleOf(width: number): (second: number) => number {
+  return (second) => 12 + ((width - 24) * (second + 2)) / (SPAN + 2);
+}
+
+function verdictOf({ sends, outcome }: Attempts): string {
+  if (outcome === "gave up") return "Out of retries, and it’s still down!";
+  return outcome === "served"
+    ? `In at ${sends.at(-1)} s, with ${sends.length - 1} retries`
+    : `In at ${sends.at(-1)} s, but the movie started!`;
+}
+
+interface RowProps {
+  readonly title: string;
+  readonly attempts: Attempts;
+  readonly xOf: (second: number) => number;
+  readonly height: number;
+  readonly size: number;
+}
+
+/** Draws one app's requests on a timeline, below the origin. */
+export function RetryRow({ title, attempts, xOf, height, size }: RowProps) {
+  const { sends, outcome } = attempts;
+  const isServed = outcome === "served";
+  const isFrugal = sends.length - 1 <= LIMIT;
+  const [top, line, bottom] = [0.4 * height, 0.73 * height, 0.94 * height];
+  const note = 0.85 * (xOf(FIRST_WAIT) - xOf(0));
+  const zones = [
+    { from: -2, to: REOPENS, name: "Box office down", fill: tint("bad", 0.14) },
+    { from: REOPENS, to: SHOWTIME, name: "Open", fill: tint("good", 0.2) },
+    { from: SHOWTIME, to: SPAN, name: "Jaws is on", fill: SCENERY.night },
+  ];
+  return (
+    <>
+      <Person
+        id="c1"
+        x={14 + 0.15 * height}
+        y={0.21 * height}
+        size={0.3 * height}
+        mood={!isServed ? "sad" : isFrugal ? "happy" : "worried"}
+      />
+      <Text x={22 + 0.3 * height} y={0.11 * height} anchor="start" text={title} size={size} />
+      <g aria-live="polite">
+        <Chip
+          x={22 + 0.3 * height}
+          y={0.27 * height}
+          anchor="start"
+          text={verdictOf(attempts)}
+          size={size}
+          hue={!isServed ? "bad" : isFrugal ? "good" : "warning"}
+          look={isServed && isFrugal ? "solid" : "soft"}
+        />
+      </g>
+      {zones.map(({ from, to, name, fill }) => (
+        <g key={name}>
+          <rect
+            x={xOf(from)}
+            y={top}
+            width={xOf(to) - xOf(from)}
+            height={bottom - top}
+            style={{ fill }}
+          />
+          <Text x={xOf((from + to) / 2)} y={top + 0.8 * size} text={name} size={size - 1} />
+        </g>
+      ))}
+      <g opacity={0.25}>
+        <Emblem name="shark" x={xOf((SHOWTIME + SPAN) / 2)} y={line} size={0.3 * height} />
+      </g>
+      {sends.map((at, i) => {
+        const previous = sends[i - 1];
+        return (
+          <g key={i}>
+            <Note x={xOf(at)} y={line} size={note} isRetry={i > 0} />
+            {previous !== undefined && (
+              <>
+                <Arrow
+                  from={[xOf(previous), line - 0.4 * note]}
+                  to={[xOf(at), line - 0.4 * note]}
+                  bend={0.06 * height}
+                  width={1.8}
+                />
+                {(i === 1 || at - previous > FIRST_WAIT) && (
+                  <Text
+                    x={xOf((previous + at) / 2)}
+                    y={bottom - 0.8 * size}
+                    text={`${at - previous} s`}
+                    size={size - 1}
+                  />
+                )}
+              </>
+            )}
+          </g>
+        );
+      })}
+    </>
+  );
+}
