@@ -36,6 +36,12 @@ test("the promotion stays the current step until a client is served", () => {
   expect(at(3.8)).toHaveProperty("facts.step", 3);
 });
 
+test("the failover shows epochs only once a backup has joined the new one", () => {
+  const at = (time: number) => figureOf(play(scenario, "4-failover.txt", time), "failover");
+  expect(at(3.36)).toHaveProperty("facts.epochs", "none");
+  expect(at(3.55)).toHaveProperty("facts.epochs", "servers");
+});
+
 const labAt = (script: string, time: number) =>
   figureOf(play(scenario, script, time), "lab-albums");
 

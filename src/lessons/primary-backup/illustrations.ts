@@ -96,6 +96,8 @@ export interface Albums {
   readonly epochs: "none" | "servers" | "photos";
   /** Whether the picture shows what a read from each backup would return. */
   readonly hasReads: boolean;
+  /** Whether the picture shows the sealed backups' reports to the operator. */
+  readonly hasReports: boolean;
   /** Whether the albums are closed, because the learner plays the operator and there's no primary. */
   readonly isClosed: boolean;
   readonly isLab: boolean;
@@ -201,6 +203,7 @@ function albumsOf(
     slots = MAX_SHOWN,
     hasTags = false,
     hasReads = false,
+    hasReports = true,
     isRolePlay = false,
   } = {},
 ) {
@@ -282,7 +285,9 @@ function albumsOf(
       });
       const albums = albumsIn(world, story, slots);
       const isReplaced = albums.some(({ isPrimary, epoch }) => isPrimary && epoch > 1);
-      const hasBadges = (hasSteps || hasSides) && isReplaced;
+      // The failover's steps introduce epochs after the promotion, when a backup joins the new one.
+      const isJoined = albums.some(({ isPrimary, synced }) => !isPrimary && synced > 1);
+      const hasBadges = hasSteps ? isJoined : hasSides && isReplaced;
       // The role-play opens in the default mode, and the learner picks one before Alice's next upload.
       const isPicking =
         isRolePlay && modeOf(world) === "asynchronous" && story.screens["c1"]?.photo === "Puppy";
@@ -305,6 +310,7 @@ function albumsOf(
           hasPlug,
           epochs: hasTags || isLab ? "photos" : hasBadges ? "servers" : "none",
           hasReads,
+          hasReports,
           isClosed: isRolePlay && !albums.some(({ isPrimary }) => isPrimary),
           isLab,
         },
@@ -495,6 +501,7 @@ export const illustrations = [
   albumsOf("reports", { hasTags: true, isRolePlay: true }),
   albumsOf("reads", { hasReads: true }),
   albumsOf("failover", { hasSteps: true }),
+  albumsOf("fence", { hasSteps: true, hasReports: false }),
   albumsOf("lab-albums", { isLab: true }),
   albumsOf("sides", { hasSides: true }),
   albumsOf("plug", { hasSides: true, hasPlug: true, slots: 4 }),

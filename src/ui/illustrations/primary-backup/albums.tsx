@@ -180,6 +180,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // The lab has too much traffic for labels, or for messages that have ended.
   const known = messages
     .filter(({ fate }) => !isLab || fate === "flying")
+    .filter(({ label }) => facts.hasReports || !label.startsWith("sealed"))
     .filter((one) =>
       /^P[io]ng$/.test(one.label)
         ? one.fate === "flying" && isSilent(one.to)
