@@ -74,6 +74,11 @@ test("the example lookup takes the route in the Chord paper", () => {
   expect(factsAt<Lookup>("5-hundred", 0, "lookup").fingers).toEqual([14, 14, 14, 21, 32, 42]);
 });
 
+test("without shortcuts, the same lookup takes eight hops", () => {
+  const { route } = factsAt<Lookup>("5-hundred", 0, "walk");
+  expect(route).toEqual([8, 14, 21, 32, 38, 42, 48, 51, 56]);
+});
+
 test("the lab's room has no deadline", () => {
   expect(factsAt<Room>("1-server-alone", 16, "free-play").kickoff).toBeNull();
 });

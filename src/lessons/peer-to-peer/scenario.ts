@@ -4,7 +4,7 @@ import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, rules } from "../../protocols/peer-to-peer/text.ts";
 import { presetTexts } from "./text.ts";
 import { lab } from "./lab.ts";
-import { flood, lookups, searches, tracker } from "../../protocols/peer-to-peer/searches.ts";
+import { floodings, lookups, searches, trackers } from "../../protocols/peer-to-peer/searches.ts";
 import {
   chunkTable,
   progress,
@@ -72,8 +72,8 @@ export const scenario = lesson({
     ...rooms,
     arena,
     ...examples,
-    tracker,
-    flood,
+    ...trackers,
+    ...floodings,
     crowd,
     searches,
     ...lookups,

@@ -1,5 +1,5 @@
 /** Collects the facts for the pictures of the ways to search for a file. */
-import { figureMetric, type Illustration, type NodeSpec, type World } from "#sdk";
+import { figureMetric, fixedPicture, type Illustration, type NodeSpec, type World } from "#sdk";
 import type { NodeConfig } from "./state.ts";
 
 const TTL = 3;
@@ -15,6 +15,8 @@ export interface Flood {
     readonly name: string;
     readonly holders: readonly (readonly [ring: number, index: number])[];
   }[];
+  /** Whether the learner picks a hop limit. Otherwise, the flood reaches everyone. */
+  readonly hasLimit: boolean;
 }
 
 const WANTED: Flood["files"] = [
@@ -30,26 +32,37 @@ const WANTED: Flood["files"] = [
   { name: "a rare game", holders: [[3, 20]] },
 ];
 
-export const flood = figureMetric("flood", (): Illustration<Flood> => ({
-  type: "illustration",
-  name: "peer-to-peer/flood",
-  title: "An example: three neighbors each",
-  facts: { rings: Array.from({ length: TTL + 1 }, (_, hop) => 3 << hop), files: WANTED },
-}));
+const floodMetric = (id: string, facts: Omit<Flood, "rings">) =>
+  figureMetric(id, (): Illustration<Flood> => ({
+    type: "illustration",
+    name: "peer-to-peer/flood",
+    title: "An example: three neighbors each",
+    facts: { ...facts, rings: Array.from({ length: TTL + 1 }, (_, hop) => 3 << hop) },
+  }));
+
+export const floodings = [
+  floodMetric("full-flood", {
+    files: [{ name: "the update", holders: [[1, 1]] }],
+    hasLimit: false,
+  }),
+  floodMetric("flood", { files: WANTED, hasLimit: true }),
+];
 
 export interface Tracker {
   /** The players that have the file in this example. */
   readonly holders: readonly string[];
+  readonly isDown: boolean;
 }
 
 const HOLDERS = ["Bob", "Carol"];
 
-export const tracker = figureMetric("tracker", (): Illustration<Tracker> => ({
-  type: "illustration",
-  name: "peer-to-peer/tracker",
-  title: "An example: the same question on two days",
-  facts: { holders: HOLDERS },
-}));
+export const trackers = [false, true].map((isDown) =>
+  fixedPicture(
+    isDown ? "tracker-down" : "tracker",
+    { name: "peer-to-peer/tracker", title: "An example: one index for everyone" },
+    { holders: HOLDERS, isDown } satisfies Tracker,
+  ),
+);
 
 const floods = new WeakMap<NodeSpec, number>();
 
@@ -88,12 +101,14 @@ export const searches = figureMetric("searches", (world): Illustration<Searches>
   };
 });
 
-export interface Lookup extends Tracker {
+export interface Lookup extends Pick<Tracker, "holders"> {
+  /** What the picture explains: the numbers, the key's owner, or a lookup without or with shortcuts. */
+  readonly topic: "numbers" | "owner" | "walk" | "shortcuts";
   readonly size: number;
   readonly peers: readonly number[];
   readonly key: number;
   readonly owner: number;
-  /** The peers that the lookup has visited so far. */
+  /** The peers that the lookup visits. Before a lookup, it's only the asker. */
   readonly route: readonly number[];
   /** The finger table of the peer that starts the lookup. */
   readonly fingers: readonly number[];
@@ -105,20 +120,26 @@ const ownerOf = (number: number) => RING.find((peer) => peer >= number % RING_SI
 const fingersOf = (peer: number) =>
   [1, 2, 4, 8, 16, 32].map((distance) => ownerOf(peer + distance));
 
-/** Works out the lookup in figure 4 of the Chord paper (Stoica et al. 2003), up to a number of hops. */
-function chordExample(hops: number): Lookup {
+/** Works out the lookup in figure 4 of the Chord paper (Stoica et al. 2003). */
+function chordExample(topic: Lookup["topic"]): Lookup {
   const [key, start] = [54, 8];
   const routeFrom = (peer: number): number[] => {
     const next = fingersOf(peer).findLast((to) => to > peer && to < key);
     return [peer, ...(next ? routeFrom(next) : [ownerOf(key)])];
   };
-  const route = routeFrom(start).slice(0, hops + 1);
+  const routes = {
+    numbers: [start],
+    owner: [start],
+    walk: RING.filter((peer) => peer >= start && peer <= ownerOf(key)),
+    shortcuts: routeFrom(start),
+  };
   return {
+    topic,
     size: RING_SIZE,
     peers: RING,
     key,
     owner: ownerOf(key),
-    route,
+    route: routes[topic],
     fingers: fingersOf(start),
     holders: HOLDERS,
   };
@@ -179,11 +200,13 @@ export interface Joins {
     readonly successor: number;
     readonly moved: readonly number[];
   }[];
+  /** Whether the newcomer has crashed, so that her successor has her listings again. */
+  readonly hasCrashed: boolean;
 }
 
 const FILES = [11, 24, 30, 36, 44, 54, 59];
 
-const JOINS: Joins = {
+const JOINS: Omit<Joins, "hasCrashed"> = {
   size: RING_SIZE,
   peers: RING,
   files: FILES.map((key) => ({ key, owner: ownerOf(key) })),
@@ -194,15 +217,21 @@ const JOINS: Joins = {
   }),
 };
 
-export const lookups = [
-  figureMetric("join", (): Illustration<Joins> => ({
+const joinMetric = (id: string, hasCrashed: boolean) =>
+  figureMetric(id, (): Illustration<Joins> => ({
     type: "illustration",
     name: "peer-to-peer/join",
     title: "An example: a ring numbered 0 to 63",
-    facts: JOINS,
-  })),
+    facts: { ...JOINS, hasCrashed },
+  }));
+
+export const lookups = [
+  joinMetric("join", false),
+  joinMetric("leave", true),
   shortcutsMetric("fingers", { ...ROUTING, start: 8, errands: [] }),
   shortcutsMetric("route", ROUTING),
-  lookupMetric("ring", chordExample(0)),
-  lookupMetric("lookup", chordExample(3)),
+  lookupMetric("numbers", chordExample("numbers")),
+  lookupMetric("ring", chordExample("owner")),
+  lookupMetric("walk", chordExample("walk")),
+  lookupMetric("lookup", chordExample("shortcuts")),
 ];

@@ -31,15 +31,15 @@ const RADII = [0.33, 0.55, 0.78, 1];
 const distanceTo = (holders: Flood["files"][number]["holders"]): number =>
   1 + Math.min(...holders.map(([ring]) => ring));
 
-function Picture({ facts: { rings, files }, width, height }: PictureProps<Flood>) {
+function Overlay({ facts: { rings, files, hasLimit }, width, height }: PictureProps<Flood>) {
   const isWide = width > 500;
-  const [cx, cy] = [width / 2, (height - 72) / 2];
+  const [cx, cy] = [width / 2, (height - (hasLimit ? 72 : 40)) / 2];
   const head = isWide ? 32 : 20;
   const [rx, ry] = [cx - head, cy - 0.6 * head];
   const [round, setRound] = useState(0);
   const [ttl, setTtl] = useState(1);
   // The flood stays hidden until the learner commits to a hop limit.
-  const [reach, setReach] = useState(0);
+  const [reach, setReach] = useState(hasLimit ? 0 : rings.length);
   const { name, holders } = files[round]!;
   const distance = distanceTo(holders);
   const found = holders.filter(([ring]) => ring < reach);
@@ -141,31 +141,39 @@ function Picture({ facts: { rings, files }, width, height }: PictureProps<Flood>
       })}
       <Chip
         x={cx}
-        y={height - 56}
+        y={height - (hasLimit ? 56 : 20)}
         text={
           reach === 0
             ? `File ${round + 1} of ${files.length}: find ${name}.`
-            : `${verdict} ${isWide ? "Peers bothered" : "Asked"}: ${asked.join(" + ")}${reach > 1 ? ` = ${asked.reduce((sum, count) => sum + count)}` : ""}`
+            : `${hasLimit ? verdict : "Found it!"} ${isWide ? "Peers bothered" : "Asked"}: ${asked.join(" + ")}${reach > 1 ? ` = ${asked.reduce((sum, count) => sum + count)}` : ""}`
         }
         hue={reach === 0 ? "blue" : isRight ? "good" : "warning"}
         size={isWide ? 17 : 13}
       />
-      <Text x={0.13 * width} y={height - 20} text={`TTL: ${ttl}`} size={17} />
-      <Thumb
-        at={(value) => [width * (0.16 + 0.11 * value), height - 20]}
-        dial={createDial("Hop limit", [1, 2, 3, 4], [ttl, changeTtl])}
-      />
-      {!isSolved && (
-        <At x={0.82 * width} y={height - 20}>
-          <Button label={action} width={isWide ? 140 : 104} height={34} onPress={press}>
-            <Text text={action} size={17} hue="blue" weight={800} />
-          </Button>
-        </At>
+      {hasLimit && (
+        <>
+          <Text x={0.13 * width} y={height - 20} text={`TTL: ${ttl}`} size={17} />
+          <Thumb
+            at={(value) => [width * (0.16 + 0.11 * value), height - 20]}
+            dial={createDial("Hop limit", [1, 2, 3, 4], [ttl, changeTtl])}
+          />
+          {!isSolved && (
+            <At x={0.82 * width} y={height - 20}>
+              <Button label={action} width={isWide ? 140 : 104} height={34} onPress={press}>
+                <Text text={action} size={17} hue="blue" weight={800} />
+              </Button>
+            </At>
+          )}
+          <Cheer when={isSolved} />
+        </>
       )}
-      <Cheer when={isSolved} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </>
   );
+}
+
+function Picture(props: PictureProps<Flood>) {
+  return <Overlay key={String(props.facts.hasLimit)} {...props} />;
 }
 
 export default {

@@ -5,6 +5,7 @@ import {
   At,
   Chip,
   color,
+  Emblem,
   ExampleTag,
   FAINT,
   Head,
@@ -22,7 +23,7 @@ import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 const ARC_HUES: readonly Hue[] = ["purple", "orange", "blue"];
 
 function Picture({ facts, width, height }: PictureProps<Lookup>) {
-  const { size, peers, key, owner, route, fingers, holders } = facts;
+  const { topic, size, peers, key, owner, route, fingers, holders } = facts;
   const isWide = width > 500;
   const ring = ringOf(size, width, height);
   const { cx, cy, radius, disc, placeOf, column } = ring;
@@ -30,6 +31,10 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
   const before = peers[peers.indexOf(owner) - 1]!;
   const hueAt = (peer: number): Hue =>
     peer === owner ? "good" : ARC_HUES[peers.indexOf(peer) % ARC_HUES.length]!;
+  const hueOfPeer = (peer: number): Hue => {
+    if (topic === "owner" || (isDone && peer === owner)) return hueAt(peer);
+    return route.includes(peer) ? "orange" : "gray";
+  };
   const [row, font] = isWide ? [44, 17] : [34, 13];
   return (
     <>
@@ -37,7 +42,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       {/* Each peer owns the arc that leads up to it. A lookup needs only the key's arc. */}
       {peers.map(
         (peer, i) =>
-          (peer === owner || !isDone) && (
+          (topic === "owner" || (isDone && peer === owner)) && (
             <path
               key={peer}
               d={`M${placeOf(peers.at(i - 1)!).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(peer).join(" ")}`}
@@ -46,7 +51,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
             />
           ),
       )}
-      {isDone &&
+      {topic === "shortcuts" &&
         [...new Set(fingers)]
           .filter((peer) => peer !== route[1])
           .map((peer) => (
@@ -65,7 +70,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           key={peer}
           from={placeOf(route[i]!)}
           to={placeOf(peer)}
-          bend={i === 0 ? -0.08 * radius : -0.24 * radius}
+          bend={i === 0 && topic === "shortcuts" ? -0.08 * radius : -0.24 * radius}
           gap={disc + 2}
           hue="orange"
           width={isWide ? 4 : 3}
@@ -78,7 +83,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           ring={ring}
           number={peer}
           name={peer === route[0] ? "Alice" : undefined}
-          hue={peer === owner || !isDone ? hueAt(peer) : route.includes(peer) ? "orange" : "gray"}
+          hue={hueOfPeer(peer)}
         />
       ))}
       {isDone && (
@@ -90,7 +95,35 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           size={font}
         />
       )}
-      {isDone ? (
+      {topic === "numbers" && (
+        <At x={cx} y={cy}>
+          <Head id="Alice" y={-1.9 * row} size={row} mood="happy" />
+          <Text
+            y={-0.95 * row}
+            text={`hash(“Alice”) = ${route[0]}`}
+            hue="orange"
+            size={isWide ? 20 : font}
+          />
+          <Emblem name="video-game" y={0.35 * row} size={row} />
+          <Text
+            y={1.2 * row}
+            text={`hash(“update”) = ${key}`}
+            hue="good"
+            size={isWide ? 20 : font}
+          />
+        </At>
+      )}
+      {topic === "walk" && (
+        <Chip
+          x={column}
+          y={cy}
+          text={`${route.length - 1} hops`}
+          hue="warning"
+          look="solid"
+          size={1.4 * font}
+        />
+      )}
+      {topic === "shortcuts" && (
         <At x={column} y={cy - 3 * row}>
           <Text y={-0.4 * row} text={`Distance\nleft to ${key}`} size={font} />
           {route.map((peer, i) => {
@@ -122,7 +155,8 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
             );
           })}
         </At>
-      ) : (
+      )}
+      {topic === "owner" && (
         <>
           {isWide && (
             <At x={column} y={cy - 70}>
@@ -136,10 +170,9 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
               ))}
             </At>
           )}
-          <Text x={cx} y={cy - row} text={`hash(“update”) = ${key}`} size={font + 2} />
           <Chip
             x={cx}
-            y={cy + row / 3}
+            y={cy}
             text={`Peer ${owner} owns ${before + 1} to ${owner}`}
             hue="good"
             size={font}
