@@ -85,6 +85,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const leader = crash?.victim === 0 ? 2 : 0;
   const storyY = level + DESK_HEIGHT + (isNarrow ? 27 : 39);
   const recordOf = (machine: number) => {
+    // A standby copies the decision to its own log before it announces it.
+    if (crash?.ending === "committed" && machine === leader) return "commit";
     if (machine < copies && !(crash?.isEarly && crash.victim === machine)) return "commit";
     return crash?.ending === "split" && machine >= MACHINES - reads ? "abort" : "started";
   };

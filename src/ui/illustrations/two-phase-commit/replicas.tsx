@@ -1,12 +1,20 @@
 /** A what-if: the coordinator's log is on three machines, so a standby can announce the decision. */
-import { Arrow, color, ExampleTag, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  Arrow,
+  Chip,
+  color,
+  ExampleTag,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./parts/layout.ts";
 import { Replica, replicaDeskOf } from "./parts/Replica.tsx";
 import { Backdrop, PosedShop } from "./parts/Vignette.tsx";
 
 /** The first two machines logged the decision, and the last two are read during the takeover. */
 const MAJORITIES = [
-  { text: "These two\nlogged it", short: "2 logged it", hue: "good" },
+  { text: "These two\nlogged it first", short: "2 logged it first", hue: "good" },
   { text: "Standby 2\nreads these", short: "2 logs read", hue: "purple" },
 ] as const;
 
@@ -48,13 +56,7 @@ function Picture({ width, height }: PictureProps<null>) {
       ))}
       {columns.map((x, i) => (
         <g key={x}>
-          <Replica
-            index={i}
-            layout={layout}
-            record={i < 2 ? "commit" : "started"}
-            isDown={i === 0}
-            isLeader={i === 2}
-          />
+          <Replica index={i} layout={layout} record="commit" isDown={i === 0} isLeader={i === 2} />
           <Arrow
             from={[columns[2]! + (0.08 * i - 0.48) * deskWidth, level + DESK_HEIGHT]}
             to={[x, roof - 8]}
@@ -75,6 +77,20 @@ function Picture({ width, height }: PictureProps<null>) {
           />
         </g>
       ))}
+      <Arrow
+        from={[columns[1]! + deskWidth / 2 - (isNarrow ? 14 : 2), level + 37]}
+        to={[columns[2]! - deskWidth / 2 + (isNarrow ? 6 : 2), level + 37]}
+        hue="purple"
+        width={3.5}
+      />
+      <Chip
+        x={(columns[1]! + columns[2]!) / 2}
+        y={level + (isNarrow ? -12 : 12)}
+        text="copy"
+        hue="purple"
+        look="solid"
+        size={13}
+      />
       <ExampleTag x={4} y={0.49 * height} anchor="start" size={13} />
     </>
   );
@@ -86,6 +102,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "Two of three machines have “commit” in their logs. The first has crashed, so a standby tells the participants.",
+    "Two of three machines logged “commit.” The first has crashed, so a standby copies “commit” to its own log and then tells the participants.",
   Picture,
 } satisfies Drawing<null>;
