@@ -19,28 +19,28 @@ test("each cleared round unlocks the next one, and the plan has to pass them all
   await expect(reader.text).toContainText("Drag the read bar");
   await expect(round(2)).toBeDisabled();
   await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(1);
-  await expect(option(page, "Who counts", "Sloppy")).toHaveCount(0);
+  await expect(option(page, "Write quorum (W)", "1")).toHaveCount(0);
   await expect(reader.text).not.toContainText("Your score");
 
   // This plan would fail round 2, which isn't played yet.
-  await option(page, "Write quorum (W)", "5").check();
+  await option(page, "Read quorum (R)", "5").check();
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText(/Round 1 cleared!.*both quorums/);
   await expect(reader.button("Next round")).toBeFocused();
   expect(await axeViolations(page)).toEqual([]);
 
   // Trying something else first doesn't take the win away.
-  await option(page, "Write quorum (W)", "4").check();
+  await option(page, "Read quorum (R)", "2").check();
   await expect(round(3)).toBeDisabled();
   await round(2).click();
-  await expect(reader.text).toContainText("Choose who counts");
+  await expect(reader.text).toContainText("Drag the write bar");
   await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(2);
 
   // A plan that breaks a cleared round goes back to it.
   await reader.button("Run my plan").click();
   await expect(verdictOf(page)).toContainText("No replica was in both quorums");
   await expect(round(1)).toHaveAttribute("aria-current");
-  await option(page, "Read quorum (R)", "2").check();
+  await option(page, "Write quorum (W)", "4").check();
   await reader.button("Run my plan").click();
   for (const cleared of [2, 3]) {
     await expect(verdictOf(page)).toContainText(`Round ${cleared} cleared!`);

@@ -184,7 +184,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["The saved coins", "Bank C to Bank A"],
   ],
   "gossip/showtime": [
-    "2.6",
+    "2.7",
     ["Rounds before the show", "36"],
     "Start the show",
     "Next crowd",
@@ -203,7 +203,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["When Kim’s move commits", "2nd"],
     ["When Lee’s move commits", "3rd"],
   ],
-  "isolation/tickets": ["8.7", "Bob: Read rows", "Ann: Read rows", "Bob: Sign off"],
+  "isolation/tickets": ["8.8", "Bob: Read rows", "Ann: Read rows", "Bob: Sign off"],
   "lamport-clocks/exam": ["8.1", ...[9, 1, 2, 1, 3, 4, 3, 5, 6, 7].map((n) => `Timestamp ${n}`)],
   "lamport-clocks/extra": ["9.1", "gap 2", "gap 4", "gap 3"],
   "lamport-clocks/rig": ["6.4", ["Paula’s stamp", "stamp 3"], ["Rosa’s stamp", "stamp 2"]],
@@ -278,7 +278,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "paxos/dodge": ["5.8", "Give fig to A", "Give fig to C", "Give fig to E"],
   "peer-to-peer/flood": [
-    "8.2",
+    "8.4",
     ["Hop limit", "3"],
     "Search",
     "Next file",
@@ -290,7 +290,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
   ],
   "peer-to-peer/hashes": ["5.1", "Keep", "Discard", "Keep", "Discard", "Discard", "Keep"],
   "peer-to-peer/shortcuts": [
-    "9.4",
+    "9.8",
     "Hop to peer 32",
     "Hop to peer 42",
     "Hop to peer 48",
@@ -328,7 +328,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     ["Bob’s server", "C"],
   ],
   "publish-subscribe/cleanup": [
-    "2.4",
+    "2.5",
     "Delete Ann’s event from Mon",
     "Delete Bob’s event from Tue",
     "Delete Cam’s event from Wed",
@@ -349,7 +349,7 @@ export const SOLUTIONS: Readonly<Record<string, readonly [beat: string, ...moves
     "Deliver Ann’s order to the right mailer",
   ],
   "publish-subscribe/routing": [
-    "1.6",
+    "1.7",
     ["The cheapest order that Broker C forwards", "$100"],
     ["The cheapest order that Broker B forwards", "$50"],
     ["The cheapest order that Broker A forwards", "$50"],

@@ -83,7 +83,7 @@ test("a puzzle keeps the focus between moves, and keeps its solution after a res
 }) => {
   const picture = page.locator("#stage [data-illustration]");
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.goto("./#/peer-to-peer?scene=9.4");
+  await page.goto("./#/peer-to-peer?scene=9.8");
   const moves = ["peer 32", "peer 42", "peer 48", "Next file", "peer 32", "peer 38", "peer 48"];
   for (const name of moves) {
     await picture.getByRole("button", { name }).press("Space");

@@ -54,7 +54,7 @@ test.each([
   ["at-most 1 wait c2 RETURNS", true, 0.14],
   ["at-most 1 wait c3 RETURNS", false, null],
 ])("the limit “%s” is %s, with the value %s", (limit, passed, value) => {
-  const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
+  const challenge = parseWith("at-most 0.45 wait RETURNS", limit);
   expect(grade(2, [1, 3, 0], challenge).checks[0]).toMatchObject({ passed, value });
 });
 
@@ -65,10 +65,10 @@ test("higher scores are better if gold is above silver", () => {
 
 test.each([
   ["`gold 0.24 s`", "`gold 0.30 s`", "A plan beats gold."],
-  ["at-most 0.55", "at-most 9", "No plan fails in “The holiday rush.”"],
-  ["`drag set w`", "`from round 4`", "0 of the 10 available plans clear “The holiday rush.”"],
+  ["at-most 0.45", "at-most 9", "No plan fails in “The holiday rush.”"],
+  ["`from round 2`", "`from round 4`", "0 of the 10 available plans clear “The holiday rush.”"],
   ["- [x] _1_ `do set w 1`", "- [x] _1_ `do set w 5`", "The initial plan passes the first round."],
-  ["strict-quorum off", "strict-quorum on", "“Who counts” never matters by round 2."],
+  ["strict-quorum off", "strict-quorum on", "“Who counts” never matters by round 3."],
   ["`if FAILED 1`", "`if FAILED 3`", "No plan gets hint 1 of “A replica is down.”"],
 ])("replacing %s with %s is a flaw", (old, text, flaw) => {
   const challenge = parseWith(old, text);
@@ -107,6 +107,6 @@ test.each([
   ["at-least 4 count c2 RETURNS", ""],
   ["at-most 1 wait c2 RETURNS", "s"],
 ])("the limit “%s” has the unit “%s”", (limit, unit) => {
-  const challenge = parseWith("at-most 0.55 wait RETURNS", limit);
+  const challenge = parseWith("at-most 0.45 wait RETURNS", limit);
   expect(grade(2, [1, 3, 0], challenge).checks[0]).toMatchObject({ unit });
 });

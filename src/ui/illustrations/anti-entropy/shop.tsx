@@ -81,6 +81,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const forgot = copied === null ? undefined : facts.forgot[SIDES[receiver][0]];
   const excuse = forgot && `${facts.receiver} ${EXCUSES[isForChild ? "child" : forgot]}.`;
   const above = y - (isWide ? 52 : 44);
+  // In a narrow picture, the grace period's panel reaches up to the awning.
+  const isCrowded = facts.isTimed && !isWide;
   // A lost message is shown only for as long as its cause lasts, and Fay's row travels with its timestamp.
   const shown = messages
     .filter(({ fate, from, to }) =>
@@ -192,9 +194,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
       {plan && actionOn({ type: "node", id: "n2" }) && (
         <Chip
-          x={width - 8}
-          y={floor + 18}
-          anchor="end"
+          {...(isCrowded
+            ? { x: width / 2, y: height - 18 }
+            : { x: width - 8, y: floor + 18, anchor: "end" })}
           text={`n2 restarts with: ${plan[2] ? "a wiped disk" : "its old disk"}`}
           hue="blue"
           size={isWide ? 16 : 13}

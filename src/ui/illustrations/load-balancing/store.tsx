@@ -513,8 +513,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           x={post + 8}
           y={height - 22}
           text={`${facts.gaveUp} gave up`}
-          hue="bad"
-          look="solid"
+          hue={isChallenge ? "warning" : "bad"}
+          look={isChallenge ? "soft" : "solid"}
           size={isWide ? 18 : 13}
         />
       )}

@@ -155,6 +155,8 @@ function Picture(props: PictureProps<Factory>) {
   const hasMovedOn =
     deciding !== null || acceptors.some(({ id, accepted }) => id === you && accepted !== null);
   const running = proposers.filter(({ id }) => !isDown(id));
+  // In the final challenge, a proposer whose partner has crashed both fills and labels the jars.
+  const solo = isChallenge && running.length === 1 ? (batch?.label ?? batch?.jam) : null;
   const news = newsIn(
     messages.filter(
       (one) =>
@@ -190,7 +192,11 @@ function Picture(props: PictureProps<Factory>) {
           )}
           {deciding === null && !isPlanning && (
             <At x={12} y={height - 18}>
-              <Batch batch={batch!} width={width - 16} scale={isWide ? 1.12 : 0.9} />
+              <Batch
+                batch={solo ? { label: solo, jam: solo } : batch!}
+                width={width - 16}
+                scale={isWide ? 1.12 : 0.9}
+              />
             </At>
           )}
         </>

@@ -21,6 +21,9 @@ import {
 import { Pail } from "./Pail.tsx";
 import { Spent } from "./Spent.tsx";
 
+/** In the final challenge, Films can handle a burst of this many requests. */
+const SAFE_BURST = 100;
+
 type Props = PictureProps<Theater>;
 
 const SECOND = 1e6;
@@ -158,7 +161,7 @@ export function Meters({ facts: { gates, limit, limiter }, width, height }: Prop
 /** Draws the admitted requests on a time axis, inside the fixed or sliding window that counts them. */
 export function Windows({ facts, width, height, time, deciding }: Props) {
   const { gates, bursts, limit, limiter } = facts;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const now = time / SECOND;
   const isFixed = limiter === "window";
   const isZoomed = isFixed && limit > FEW && now > 58.5 && now < 62.5;
@@ -188,6 +191,7 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const flood = bursts.filter(({ client }) => client === busiest);
   const total = flood.reduce((sum, { count }) => sum + count, 0);
   const isOver = total > limit && deciding === null && (isZoomed || to === 4);
+  const isHarmless = isChallenge && total <= SAFE_BURST;
   const isDetailed = width > 500 && !isForChild;
   const windowAt = (t: number): string =>
     `${isDetailed && isZoomed ? `${t === 0 ? "End" : "Start"} of window` : "Window"} ${t / 60 + 1}`;
@@ -262,8 +266,8 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
           y={(top + axis) / 2}
           anchor="end"
           text={`bot got ${total} in,\nwith a limit of ${limit}`}
-          hue="bad"
-          look="solid"
+          hue={isHarmless ? "gray" : "bad"}
+          look={isHarmless ? "soft" : "solid"}
           size={17}
         />
       )}

@@ -18,7 +18,7 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
-import { LATE, LONG_WAIT, seconds, shardHue } from "./props.tsx";
+import { GOAL, LATE, LONG_WAIT, seconds, shardHue } from "./props.tsx";
 
 interface Props {
   readonly facts: Library;
@@ -52,7 +52,8 @@ export function Board({
   isPaired,
 }: Props & { readonly isPaired: boolean }) {
   const { waits, began, hedged, ended, hedgeDelay } = facts;
-  const { dialFor, isForChild } = useEnvironment();
+  const { dialFor, nodeOf, isForChild, isChallenge } = useEnvironment();
+  const hasGoal = isChallenge && facts.leaves.some(({ id }) => nodeOf(id)?.status === "paused");
   const hasDelay = dialFor("set hedge-after") !== null;
   const top = hasDelay ? 32 : 5;
   const axis = height - (isForChild ? 5 : 20);
@@ -85,10 +86,21 @@ export function Board({
             />
           </g>
         ))}
+      {hasGoal && (
+        <Explained as={`Green line: the goal of ${seconds(GOAL)}`}>
+          <rect
+            x={xAfter(GOAL) - 1}
+            y={top}
+            width={2.5}
+            height={axis - top}
+            style={{ fill: color("good") }}
+          />
+        </Explained>
+      )}
       {waits.map(({ shard, answered, isCountedTwice }, i) => {
         const isHedged = hedged !== null && (answered === null || answered > hedged);
         const end = xOf(answered ?? now);
-        const isLate = answered !== null && answered - (began ?? 0) > LATE;
+        const isLate = answered !== null && answered - (began ?? 0) > (isChallenge ? GOAL : LATE);
         // A check mark moves past the hedge's line if the line would cross it.
         const tip = hasDelay && mark > end && mark < end + 1.1 * check ? mark : end;
         const isMissing = answered === null && ended !== null;

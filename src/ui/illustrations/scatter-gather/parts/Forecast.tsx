@@ -14,7 +14,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { seconds, shardHue } from "./props.tsx";
+import { GOAL, seconds, shardHue } from "./props.tsx";
 
 /** The time that the full width stands for, in simulated µs. */
 const LENGTH = 2_000_000;
@@ -41,6 +41,7 @@ export function Forecast({
   const extra = leaves.filter((_, i) => tripTo(i) > hedgeDelay).length;
   const end = deadline ?? LENGTH;
   const hasDeadline = dialFor("set deadline-after") !== null;
+  const hasGoal = leaves.some(({ id }) => nodeOf(id)?.status === "paused");
   const axis = height - (hasDeadline ? 50 : 28);
   const row = (axis - 32) / leaves.length;
   return (
@@ -118,6 +119,19 @@ export function Forecast({
           </At>
         );
       })}
+      {hasGoal && (
+        <At x={xOf(GOAL)}>
+          <path d={`M0 32 V${axis}`} strokeWidth={2.5} style={{ stroke: color("good") }} />
+          <Text
+            x={6}
+            y={32 + 1.5 * row}
+            anchor="start"
+            text={`goal: ${seconds(GOAL)}`}
+            hue="good"
+            size={size}
+          />
+        </At>
+      )}
       <path
         d={`M${xOf(hedgeDelay)} 18 V${axis}${hasDeadline ? ` M${xOf(end)} 32 V${axis}` : ""}`}
         strokeWidth={2}

@@ -24,6 +24,9 @@ export const shardHue = (shard: number): Hue => hueOf(String(shard));
 /** A response that takes longer than this many simulated µs marks its leaf as a straggler. */
 export const LATE = 1_000_000;
 
+/** The final challenge's root has this many simulated µs to gather every shard while a leaf is stalled. */
+export const GOAL = 1_100_000;
+
 /** Returns whether a shard was still missing at the time when the root hedged. */
 export const wasHedged = (wait: Wait | undefined, hedged: number | null): boolean =>
   wait !== undefined && hedged !== null && (wait.answered ?? Infinity) > hedged;
