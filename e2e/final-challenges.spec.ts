@@ -34,6 +34,7 @@ test("each cleared round unlocks the next one, and the plan has to pass them all
   await expect(round(3)).toBeDisabled();
   await round(2).click();
   await expect(reader.text).toContainText("Drag the write bar");
+  await expect(verdictOf(page)).toContainText("Round 2: A replica is down. New control: Write");
   await expect(page.getByRole("list", { name: "To pass round" })).toHaveCount(2);
 
   // A plan that breaks a cleared round goes back to it.
@@ -44,6 +45,11 @@ test("each cleared round unlocks the next one, and the plan has to pass them all
   await reader.button("Run my plan").click();
   for (const cleared of [2, 3]) {
     await expect(verdictOf(page)).toContainText(`Round ${cleared} cleared!`);
+    // A replay that starts on an earlier round ends on the one that the result is about.
+    await round(1).click();
+    await expect(round(1)).toHaveAttribute("aria-current");
+    await reader.button("Watch again").click();
+    await expect(round(cleared)).toHaveAttribute("aria-current");
     await reader.button("Next round").click();
     await reader.button("Run my plan").click();
   }
@@ -52,6 +58,14 @@ test("each cleared round unlocks the next one, and the plan has to pass them all
   // A learner who has a medal doesn't have to unlock the rounds again.
   await page.reload();
   await expect(round(4)).toBeEnabled();
+
+  // Resetting progress, here from another tab, locks them again.
+  await reader.button("Back to summary").click();
+  const other = await page.context().newPage();
+  await other.goto(page.url());
+  await other.evaluate(() => localStorage.removeItem("netsplit.progress"));
+  await reader.button("Take the final challenge").click();
+  await expect(round(2)).toBeDisabled();
 });
 
 test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {

@@ -24,7 +24,7 @@ import { formatRejection } from "./rejection.ts";
 
 /** The pause between a passed round and the next one, in wall ms. */
 const ROUND_REST = { played: 900, skipped: 350 };
-/** A round that plays again only because it affects the score is this many times faster. */
+/** A round that was cleared before plays this many times faster, unless it's the one on the stage. */
 const REPEAT_SPEED = 3;
 
 /** A plan that has been run. */
@@ -51,8 +51,6 @@ export interface ChallengeState {
   readonly results: readonly RoundResult[];
   /** How many of those rounds have finished playing. */
   readonly played: number;
-  /** Whether the stage is changing to another round or plan, and so may not match `round` and `plan`. */
-  readonly isStaging: boolean;
   /** The plans run since the last round was unlocked, oldest first. Running a plan again moves it to the end. */
   readonly attempts: readonly Attempt[];
 }
@@ -66,6 +64,8 @@ export class ChallengePlayer {
   readonly state: StoreApi<ChallengeState>;
   /** Whether the remaining rounds of this attempt jump straight to their results. */
   #skips = false;
+  /** Whether the learner had a medal when this player last read or saved their progress. */
+  #hadMedal: boolean;
 
   /** Loads a lesson's final challenge. Returns null if the lesson has none. */
   static async load(lesson: string, session: LessonSession, beats: BeatPlayer) {
@@ -81,18 +81,22 @@ export class ChallengePlayer {
     private readonly session: LessonSession,
     private readonly beats: BeatPlayer,
   ) {
-    const hasMedal = progress.has(lesson, "medal");
+    this.#hadMedal = progress.has(lesson, "medal");
     this.state = createStore<ChallengeState>(() => ({
       plan: challenge.questions.map(({ initial }) => initial),
       round: 0,
-      unlocked: hasMedal ? challenge.rounds.length : 1,
+      unlocked: this.#hadMedal ? challenge.rounds.length : 1,
       cleared: 0,
       phase: "planning",
       results: [],
       played: 0,
-      isStaging: true,
       attempts: [],
     }));
+  }
+
+  /** Whether the learner's progress has been reset or imported since, in a way that changes which rounds are open. */
+  get isOutdated(): boolean {
+    return this.#hadMedal !== progress.has(this.lesson, "medal");
   }
 
   /** Whether any round can flag a violation on the stage. */
@@ -188,7 +192,9 @@ export class ChallengePlayer {
     const { unlocked, cleared } = this.state.getState();
     const { rounds } = this.challenge;
     if (index >= cleared) return 1;
-    return unlocked === rounds.length && rounds[index]!.measure ? REPEAT_SPEED : null;
+    const isScored = unlocked === rounds.length && rounds[index]!.measure !== null;
+    // The newest round always plays, because the result is about it.
+    return isScored || index === unlocked - 1 ? REPEAT_SPEED : null;
   }
 
   /** Plays a round, whose result is the last of `results`, at a multiple of its own pace. */
@@ -224,6 +230,7 @@ export class ChallengePlayer {
     if (score === null) return;
     const stars = medalOf(this.challenge.scoring, score);
     progress.done({ lesson: this.lesson, what: "medal", id: this.lesson, stars });
+    this.#hadMedal = true;
   }
 
   /** Stops what is playing. Returns a function that is true until the next interruption. */
@@ -239,10 +246,9 @@ export class ChallengePlayer {
   async #stage(index: number, isCurrent: () => boolean, at: number | null = null): Promise<void> {
     const round = this.challenge.rounds[index]!;
     const script = roundScript(round, optionsOf(this.challenge, this.state.getState().plan));
-    this.state.setState({ isStaging: true });
     await this.beats.play(sceneOf(round, script, at), 0, "end");
     if (!isCurrent()) return;
-    this.state.setState({ round: index, isStaging: false });
+    this.state.setState({ round: index });
     const { page } = this.session.lab;
     const { staged } = page.getState();
     // Any link may carry a message later in the round.

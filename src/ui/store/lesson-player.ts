@@ -395,9 +395,10 @@ export class LessonPlayer {
       const isCurrent = this.#session.interrupt();
       const load = () => import("./challenge-player.ts");
       const file = await loadReporting(this.lab.page, "Couldn’t load the challenge.", load);
-      if (this.#challenge?.lesson !== id)
+      if (this.#challenge?.lesson !== id || this.#challenge.isOutdated)
         this.#challenge = await file.ChallengePlayer.load(id!, this.#session, this.#beats);
-      if (!isCurrent()) return;
+      // The learner may have switched to the child's story, which has no final challenge.
+      if (!isCurrent() || this.state.getState().lesson !== lesson) return;
       const end = { scene: lesson!.scenes.length, part: 0 };
       if (!this.#challenge) return this.#moveTo(end, "end");
       this.state.setState({ ...end, challenge: this.#challenge });

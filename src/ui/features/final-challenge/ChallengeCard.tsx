@@ -18,7 +18,7 @@ interface Props {
 export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
   const { task, briefing, rounds, scoring, done } = player.challenge;
   const state = useStore(player.state);
-  const { round, phase, attempts, unlocked } = state;
+  const { phase, attempts, unlocked } = state;
   const isCleared = hasClearedRound(state);
   const score = phase === "finished" ? attempts.at(-1)!.score : null;
   const isGold = score !== null && reaches(scoring, score, scoring.gold);
@@ -26,7 +26,7 @@ export function ChallengeCard({ player, children }: PropsWithChildren<Props>) {
     <section className={styles.card} aria-label="Final challenge">
       <TurnHeading task={task} label="Final challenge" />
       {!isGold && (
-        <div className={styles.briefing} data-read={round > 0}>
+        <div className={styles.briefing} data-read={unlocked > 1}>
           <Text html={briefing} />
         </div>
       )}

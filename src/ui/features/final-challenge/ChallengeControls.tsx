@@ -1,5 +1,5 @@
 import { ArrowRight, ChevronLeft, Lightbulb, Pencil, Play, RotateCcw } from "lucide-react";
-import { useRef } from "react";
+import { useEffect, useRef } from "react";
 import { useStore } from "zustand";
 import {
   formatScore,
@@ -9,7 +9,11 @@ import {
 } from "../../../worker/messages/plan.ts";
 import { useLab } from "../../components/lab-context.ts";
 import { useTap } from "../../components/use-tap.ts";
-import { hasClearedRound, type ChallengePlayer } from "../../store/challenge-player.ts";
+import {
+  hasClearedRound,
+  type ChallengePlayer,
+  type ChallengeState,
+} from "../../store/challenge-player.ts";
 import bar from "../scenes/SceneCaption.module.css";
 import { Text } from "../scenes/Text.tsx";
 import { Timeline } from "../scenes/Timeline.tsx";
@@ -36,6 +40,16 @@ const ACTIONS = {
   running: [null, "Skip ahead"],
   finished: [Pencil, "Edit plan"],
 } as const;
+
+/** Names the round on the stage and the controls that it adds, for a screen reader. */
+function describeRound(
+  { rounds, questions }: FinalChallenge,
+  { round, phase }: ChallengeState,
+): string {
+  const added = questions.filter(({ firstRound }) => phase === "planning" && firstRound === round);
+  const controls = added.map(({ label }) => `New control: ${label}.`);
+  return [`Round ${round + 1}: ${rounds[round]!.title}.`, ...controls].join(" ");
+}
 
 /** Scrolls to the picture or to the plan, which a phone can't show at the same time. */
 function reveal(selector: string): void {
@@ -68,6 +82,13 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
   const hint = phase === "finished" ? hints[results[round]?.hint ?? -1] : undefined;
   // While the learner plans, the time changes only with a timed move.
   const showsTime = !isInPane || phase !== "planning" || questions.some(({ isTimed }) => isTimed);
+  const lastPhase = useRef(phase);
+  // A keyboard shortcut can change the phase, which removes controls that may have the focus.
+  useEffect(() => {
+    if (lastPhase.current !== phase && document.activeElement === document.body)
+      mainButton.current!.focus({ preventScroll: true });
+    lastPhase.current = phase;
+  }, [phase]);
   const outcome = score !== null || isCleared ? "solved" : hint && "failed";
   const [Icon, action] = isCleared ? [ArrowRight, "Next round"] : ACTIONS[phase];
   return (
@@ -87,7 +108,10 @@ export function ChallengeControls({ player, isInPane = false }: ControlsProps) {
             ) : hint ? (
               <Text html={hint.text} />
             ) : (
-              <span className={isInPane ? "hidden" : undefined}>{watch}</span>
+              <>
+                <span className="hidden">{describeRound(player.challenge, state)} </span>
+                <span className={isInPane ? "hidden" : undefined}>{watch}</span>
+              </>
             )}
           </div>
         </div>
