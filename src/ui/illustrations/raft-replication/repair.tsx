@@ -214,7 +214,6 @@ function Check({
         rx={8}
         style={{ fill: tint(hue, 0.2), stroke: color(hue) }}
       />
-      {isMissing && <Chip y={BOTTOM} text="none" look="open" />}
       <Text y={302} text={isMissing ? "missing!" : isRejected ? "" : "match?"} />
     </At>
   );
