@@ -57,7 +57,7 @@ export const invariantInfo = {
   },
   nothingForgotten: {
     id: "nothing-forgotten",
-    title: "Durability: someone always has the update",
+    title: "Durability: the update survives on a disk",
     eli5: "Once there’s news, someone always remembers it.",
     source: "Demers et al. 1987 §1.2, which keeps mail queues in stable storage",
   },

@@ -56,7 +56,8 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
   const end = Math.max(TICKS.length, ...released);
   const step = Math.floor(end / (TICKS.length - 1));
   const xOf = (seconds: number): number => 104 + (seconds / end) * (width - 132);
-  const longestWait = Math.round((released.at(-1) ?? 0) - (facts.arrivals.at(-1)?.at ?? 0));
+  const lastIn = Math.round(facts.arrivals.at(-1)?.at ?? 0);
+  const lastOut = Math.round(released.at(-1) ?? 0);
   const rows = [
     {
       text: "Token bucket: a burst",
@@ -66,7 +67,7 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
     },
     {
       text: "Leaky bucket: a steady drip",
-      price: `The last one waits ${longestWait} s`,
+      price: `Last: in at ${lastIn} s, out at ${lastOut} s`,
       times: released,
       isLeaky: true,
     },

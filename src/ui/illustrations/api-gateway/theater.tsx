@@ -8,6 +8,7 @@ import {
   Clickable,
   Emblem,
   Envelope,
+  Explained,
   FAINT,
   hueOf,
   Link,
@@ -69,13 +70,14 @@ function Path({ messages, ...link }: PathProps) {
 }
 
 /** Returns what Eve or the bot has to say about how the attack is going. */
-function remarkOn({ booths, gates, limit, visits, throttled }: Theater): string | null {
+function remarkOn({ booths, gates, limit, limiter, visits, throttled }: Theater): string | null {
   const { waiting } = booths[1]!;
   if (visits["eve"]?.status === "200") return "That worked?";
   if (visits["alice"]?.status === "504") return "Not sorry!";
   if (waiting > 100) return "All mine!";
   if (throttled <= 90 || waiting >= 2) return null;
-  return gates[0]!.forwarded > 1.1 * limit ? "Drip, drip…" : "Foiled!";
+  // Only a token bucket lets requests trickle in after a burst.
+  return limiter === "bucket" && gates[0]!.forwarded > 1.1 * limit ? "Drip, drip…" : "Foiled!";
 }
 
 /** Returns a service's emblem. The new version sparkles until its failures reveal a bug. */
@@ -206,16 +208,21 @@ function Picture(props: PictureProps<Theater>) {
       ))}
       {facts.throttled > 1 && (
         <At x={box.wall - box.gate / 2 - 4} y={height - 14}>
-          {Array.from({ length: box === WIDE ? heap : Math.min(heap, 6) }, (_, i) => (
-            <At
-              key={i}
-              x={-12 - 15 * (i % (box === WIDE ? 7 : 3))}
-              y={-20 - 9 * Math.floor(i / (box === WIDE ? 7 : 3))}
-              rotate={((i * 53) % 70) - 35}
-            >
-              <Envelope hue={hueOf("bot")} size={18} />
-            </At>
-          ))}
+          <Explained
+            as="Pile of envelopes: requests that were rejected with a 429"
+            forChild="Pile of envelopes: questions that were stopped at the door"
+          >
+            {Array.from({ length: box === WIDE ? heap : Math.min(heap, 6) }, (_, i) => (
+              <At
+                key={i}
+                x={-12 - 15 * (i % (box === WIDE ? 7 : 3))}
+                y={-20 - 9 * Math.floor(i / (box === WIDE ? 7 : 3))}
+                rotate={((i * 53) % 70) - 35}
+              >
+                <Envelope hue={hueOf("bot")} size={18} />
+              </At>
+            ))}
+          </Explained>
           <Chip
             x={box === WIDE || facts.gates.length > 1 ? 0 : 32}
             anchor="end"

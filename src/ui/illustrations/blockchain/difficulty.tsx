@@ -131,7 +131,7 @@ function Picture({ width, height }: PictureProps<null>) {
         text={
           wasted > 0
             ? `Forks cost us\n${wasted} of ${WINS.length} coins!`
-            : "No forks.\nWe all get paid!"
+            : `No forks in\nthese ${WINS.length} blocks!`
         }
       />
       <Person

@@ -75,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
             <At x={0.09 * width} y={3}>
               <Cube
                 size={2.8 * size}
-                hue="lime"
+                hue={hue}
                 text={String(i + 1)}
                 state={hash < TARGET ? undefined : "open"}
               />

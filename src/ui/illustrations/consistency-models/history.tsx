@@ -78,9 +78,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Requ
   // Carol is in every history, so her row is there before she sends anything.
   const active = new Set(shown.map(({ client }) => client));
   const clients = [...(active.size === 1 ? active.add("c3") : active)].toSorted();
-  const writes = shown.filter(({ f }) => f === "write");
-  const places = writes.map(choiceAfter);
-  const isBuilding = isTall && places.some(isOffered);
+  const places = shown.map(choiceAfter).filter(isOffered);
+  const isBuilding = isTall && places.length > 0;
   const { kind, steps: all } = explain(facts.requests);
   const steps = deciding ? [] : all.filter(isShown);
 

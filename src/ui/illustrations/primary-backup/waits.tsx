@@ -212,7 +212,11 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
             x={xOf(last.trip + dial.stops.at(-1)!) + 18}
             y={height - 15}
             anchor="start"
-            text={isForChild ? "travel time" : `average delay: ${dial.format(dial.value)}`}
+            text={
+              isForChild
+                ? "travel time"
+                : `delay: ${dial.format(dial.value)} = ${Math.round(dial.value / 1000) / 1000} s`
+            }
             hue="blue"
           />
           <Handle setting="set delay" at={(delay) => [xOf(last.trip + delay), height - 15]} />

@@ -85,7 +85,7 @@ export function Caller({ id, facts, size }: { id: string; facts: Theater; size: 
         <Explained
           as={
             visit?.status !== "silence" &&
-            "Status code: 200 means success, and 400 or higher is an error"
+            "Status code: 200 is success, and 400 or higher is an error. Green is good for the theater."
           }
         >
           <Chip

@@ -25,7 +25,11 @@ export function Confirmations({ places, size, hasCount, isAtRisk }: Confirmation
       {checked.map(({ x, y }) => (
         <Explained
           key={x}
-          as="Confirmation: the payment’s block or a later one, on the shop’s branch"
+          as={
+            isAtRisk
+              ? "Confirmation at risk: a secret branch is tied or ahead"
+              : "Confirmation: the payment’s block or a later one, on the shop’s branch"
+          }
           forChild={!isAtRisk && "Check mark: a page that the baker counts"}
         >
           <Mark

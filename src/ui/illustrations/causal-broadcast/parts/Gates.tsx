@@ -151,6 +151,24 @@ export function Gates({ phone, checks, width, height }: GatesProps) {
   return (
     <>
       <Panel x={0} y={0} width={width} height={height} />
+      <rect
+        width={width}
+        height={height}
+        rx={10}
+        strokeWidth={4}
+        style={{ fill: "none", stroke: shade(hueFor(phone.id)) }}
+      />
+      {/* On a phone, a passing message would cover this tab. */}
+      {isLarge && (
+        <Chip
+          x={width / 2}
+          y={-9}
+          text={`Inside ${phone.id}’s phone`}
+          hue={hueFor(phone.id)}
+          look="solid"
+          size={15}
+        />
+      )}
       <Text
         x={left / 2}
         y={header / 2 + 2}

@@ -2,8 +2,8 @@
 import type { Request } from "../../../../lessons/consistency-models/requests.ts";
 import { At, Chip, Clickable, hueOf, Text, useEnvironment } from "../../kit/index.ts";
 
-/** Returns the role-play's choice to put the read right after this write. */
-export const choiceAfter = ({ value }: Request): string => `After ${value}`;
+/** Returns the role-play's choice to put the read right after this operation. */
+export const choiceAfter = ({ f, value }: Request): string => `After ${f} ${value}`;
 
 interface BuilderProps {
   readonly requests: readonly Request[];
@@ -25,8 +25,8 @@ export function Builder({ requests, left, right, size }: BuilderProps) {
       ...requests.filter(
         ({ f, to, value }) => f === "read" && to !== null && value === write.value,
       ),
-      ...[choiceAfter(write)].filter(isOffered),
-    ]);
+    ])
+    .flatMap((request) => [request, ...[choiceAfter(request)].filter(isOffered)]);
   const widthOf = (some: typeof cells) =>
     some.reduce((sum, cell) => sum + (typeof cell === "string" ? OPENING : 1), 0);
   const pitch = (right - left + 14) / widthOf(cells);

@@ -62,6 +62,8 @@ export function Sign({ id, isHidden, hasWarning, roomyScale, showsClaims, outcom
       {hasClaims ? (
         Object.entries(CLAIMANTS).map(([key, client], i) => {
           const value = valueOf(key) ?? "No";
+          // The board's guest checks the other person's entry, so that No is the one that misleads.
+          const isMisleading = outcome === "bad" && client !== id.replace("n", "c");
           return (
             <At key={key} x={50 * i - 25}>
               <Text y={4} text={client} size={13} />
@@ -76,7 +78,11 @@ export function Sign({ id, isHidden, hasWarning, roomyScale, showsClaims, outcom
                   width={38}
                   text={value}
                   size={13}
-                  {...(value === "Yes" ? { hue: "blue", look: "solid" } : { look: "open" })}
+                  {...(value === "Yes"
+                    ? { hue: "blue", look: "solid" }
+                    : isMisleading
+                      ? { hue: "bad", look: "solid" }
+                      : { look: "open" })}
                 />
               </Explained>
             </At>

@@ -48,7 +48,7 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
   const modeAt = (i: number) => 0.32 * width * (i - 1);
   const peersAt = (i: number) => (FAN_OUTS[i]! - 3) * pitch;
   return (
-    <At y={(lift - height) / 2}>
+    <At y={(lift - height) / 2} opacity={hasPeers ? 1 : 0.6}>
       <Panel x={-width / 2} y={0} width={width} height={hasPeers ? height - lift : row + 10} />
       <Text y={font} text={`${half} half`} size={font} />
       <Text
@@ -57,6 +57,7 @@ function Half({ half, isWide }: { readonly half: HalfName; readonly isWide: bool
         size={font}
       />
       <Emblem name="mobile-phone" y={phone - 4} size={size} />
+      {!hasPeers && <Emblem name="locked" x={0.35 * width} y={phone - 4} size={size} />}
       {[0, 1, 2, 3, 4].map((i) => {
         const x = (i - 2) * pitch;
         const isQuestion = mode.name === "pull";

@@ -282,7 +282,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           as="Stale holder: according to the service, it’s not this client’s turn"
           forChild="Uh-oh: this turn is already over"
         >
-          <Mark kind="alert" x={0.9 * size} y={-0.1 * size} size={0.25 * size} />
+          <Mark kind="alert" x={0.93 * size} y={0.28 * size} size={0.25 * size} />
         </Explained>
       )}
       {countdown && (

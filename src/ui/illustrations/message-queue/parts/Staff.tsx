@@ -24,6 +24,7 @@ import { Box, TornBox } from "./Box.tsx";
 const FACES = {
   up: "M-9 -7 v4 M9 -7 v4 M-7 4 q7 6 14 0",
   idle: "M-9 -7 v4 M9 -7 v4 M-6 6 h12",
+  sad: "M-9 -7 v4 M9 -7 v4 M-8 9 q8 -10 16 0",
   stuck: "M-12 -8 l6 3 l-6 3 M12 -8 l-6 3 l6 3 M-9 7 q3 -4 6 0 t6 0 t6 0",
   paused: "M-13 -4 h8 M5 -4 h8 M-4 6 h8",
   crashed: "M-12 -8 l6 6 m0 -6 l-6 6 M6 -8 l6 6 m0 -6 l-6 6 M-6 7 h12",
@@ -45,7 +46,8 @@ function Bell() {
 
 /** Draws a robot that is 70 units tall and stands on y = 0. */
 export function Robot({ face }: { readonly face: keyof typeof FACES }) {
-  const hue = face === "crashed" ? "gray" : face === "up" || face === "idle" ? "blue" : "warning";
+  const hue =
+    face === "crashed" ? "gray" : face === "stuck" || face === "paused" ? "warning" : "blue";
   return (
     <g strokeWidth={2} style={{ stroke: EDGE, fill: tint(hue, 0.4) }}>
       <path d="M-24 0 v-8 q0 -12 12 -12 h24 q12 0 12 12 v8 Z" />
@@ -137,13 +139,13 @@ export function Worker({
             </>
           ) : (
             <Robot
-              face={status !== "up" ? status : work === "stuck" ? work : isStranded ? "idle" : "up"}
+              face={status !== "up" ? status : work === "stuck" ? work : isStranded ? "sad" : "up"}
             />
           )}
           {isDown && <Emblem name="collision" x={32} y={-56} size={30} />}
         </At>
       )}
-      {job && !isUnseen && work === "sent" && (
+      {job && !isUnseen && !isStranded && work === "sent" && (
         <At x={item} y={top}>
           <At y={isWide ? -38 : -30} scale={zoom}>
             {isForChild ? <Bell /> : <Envelope hue={sentHue} size={36} />}

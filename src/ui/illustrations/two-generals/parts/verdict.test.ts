@@ -8,7 +8,7 @@ import { verdictOf } from "./verdict.ts";
 test.each([
   ["1-one-confirmation", 2.6, "Lucky: no message was lost"],
   ["2-the-confirmation-is-lost", 2.6, "g2 attacks alone"],
-  ["4-spare-copies", 2.6, "Saved by a spare copy"],
+  ["4-spare-copies", 2.6, "Saved by a spare, this time"],
   // Nothing is settled before dawn.
   ["4-spare-copies", 2.4, undefined],
 ])("in %s at %d s, the sign says %s", (run, seconds, text) => {

@@ -6,6 +6,6 @@ export function verdictOf({ attackers, captures }: Valley): { text: string; hue:
   if (!attackers?.length) return null;
   if (attackers.length === 1) return { text: `${attackers[0]} attacks alone`, hue: "bad" };
   return captures.length > 0
-    ? { text: "Saved by a spare copy", hue: "good" }
+    ? { text: "Saved by a spare, this time", hue: "good" }
     : { text: "Lucky: no message was lost", hue: "blue" };
 }
