@@ -100,7 +100,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
     (isLab || width > 500 || (!isVan && !actionOn({ type: "link", from: id, to: guestOf(id) })));
   const isRoomBelow = width > 500 || (height === 330 && !isLab);
   const drivers = driversIn(requests);
-  // Catching up after a stale read is luck, so it doesn't get the party that a fix gets.
+  // Catching up after a stale read is a coincidence, so it doesn't get the party that a fix gets.
   const isLate = model === "Sequential" && !isChallenge && isSecondLook(requests);
   const turnout = turnoutOf(deciding || isLate || isCut("n1", "n3") ? [] : requests);
   const isPartyOn = turnout.size === 1 && [...turnout.keys()].every(isEverywhere);

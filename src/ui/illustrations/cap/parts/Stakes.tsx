@@ -122,7 +122,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
     !facts.isIntroduction &&
     FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
   const verdict = hasMet ? "good" : "bad";
-  const judged =
+  const decided =
     deciding === null && (hasMet || isStoodUp)
       ? PLACES.filter((place) => FRIENDS.some((id) => places[id] === place))
       : [];
@@ -131,7 +131,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <rect y={ground - 4} width={width} height={27} rx={10} style={{ fill: SCENERY.grass }} />
-      {judged.map((place) => (
+      {decided.map((place) => (
         <rect
           key={place}
           x={xOf(place) - pitch / 2 + 2}
@@ -155,7 +155,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
             <At scale={scale}>
               <Grounds place={place} />
             </At>
-            {!judged.includes(place) && (
+            {!decided.includes(place) && (
               <Chip
                 y={11}
                 text={place}
@@ -219,7 +219,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
           </At>
         );
       })}
-      {judged.map((place) => (
+      {decided.map((place) => (
         <Chip
           key={place}
           x={xOf(place)}
