@@ -163,7 +163,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
       {!copy &&
         !isPlanning &&
         swamped >= 0 &&
-        facts.counters[swamped + side]!.percent <= SHORT_LINE && (
+        (facts.counters[swamped + side]?.percent ?? Infinity) <= SHORT_LINE && (
           <Bubble
             x={track * (swamped + 0.5 + 0.4 * side)}
             y={height - (isRoomy ? 42 : 22)}
