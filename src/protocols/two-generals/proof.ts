@@ -51,7 +51,7 @@ function prove(nights: readonly Night[], isComing: boolean, proven: number): Pro
   return chain;
 }
 
-/** The nights alone, and then the proof, which reaches further each time. */
+/** These pictures show the nights first, and then more of the proof in each step. */
 export const proofSteps = Object.entries({
   nights: 0,
   "proof-2": 2,

@@ -94,7 +94,7 @@ export class ChallengePlayer {
     }));
   }
 
-  /** Whether the learner's progress has been reset or imported since, in a way that changes which rounds are open. */
+  /** Whether a reset or an import has added or removed the learner's medal, which decides how many rounds are open. */
   get isOutdated(): boolean {
     return this.#hadMedal !== progress.has(this.lesson, "medal");
   }

@@ -9,7 +9,7 @@ interface ReplicaProps {
   readonly hasVersion: boolean;
   /** Whether the version also names the replica that took the write, which breaks a tie. */
   readonly hasWriter?: boolean;
-  /** Whether a refusal is the replica's rule at work, as in CP mode, instead of a breakdown. */
+  /** Whether the replica refuses requests on purpose, as in CP mode, rather than because it has failed. */
   readonly isCareful?: boolean;
 }
 

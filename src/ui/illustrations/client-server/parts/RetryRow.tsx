@@ -8,7 +8,7 @@ export const LIMIT = 3;
 /** The length of the timeline, in seconds. */
 const SPAN = 59;
 
-/** Returns a function that places a second on the timeline of a picture this wide. */
+/** Returns a function that converts a time in seconds to an x coordinate, in a picture of the given width. */
 export function scaleOf(width: number): (second: number) => number {
   return (second) => 12 + ((width - 24) * (second + 2)) / (SPAN + 2);
 }
