@@ -203,19 +203,24 @@ test.describe("without the service worker", () => {
     test(`on a phone, the text of ${position} doesn't move when its picture arrives`, async ({
       page,
     }) => {
-      let release = (): void => undefined;
-      const held = new Promise<void>((resolve) => (release = resolve));
-      await page.route("**/assets/illustration-kit-*.js", (route) =>
-        held.then(() => route.continue()),
+      const [simulator, drawings] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+      await page.route("**/assets/simulation.worker-*.js", (route) =>
+        simulator.promise.then(() => route.continue()),
       );
+      await page.route("**/assets/illustration-kit-*.js", (route) =>
+        drawings.promise.then(() => route.continue()),
+      );
+      const textTopWith = async (selector: string) => {
+        await expect(page.locator("#stage").locator(selector)).toBeVisible();
+        return (await new Reader(page).text.boundingBox())!.y;
+      };
       await page.setViewportSize({ width: 390, height: 844 });
       await page.goto(`./#/${position}`, { waitUntil: "commit" });
-      await expect(page.locator("#stage").getByText("Loading…")).toBeVisible();
-      const { text } = new Reader(page);
-      const before = (await text.boundingBox())!.y;
-      release();
-      await expect(page.locator("#stage [data-illustration]")).toBeVisible();
-      expect((await text.boundingBox())!.y).toBe(before);
+      const before = await textTopWith("[data-awaits-picture]");
+      simulator.resolve();
+      expect(await textTopWith("[data-loading-figure=picture]")).toBe(before);
+      drawings.resolve();
+      expect(await textTopWith("[data-illustration]")).toBe(before);
     });
 
   test("a lost emblem is hidden, and comes back by itself", async ({ page }) => {

@@ -20,6 +20,7 @@ import { useMedia } from "../../components/use-media.ts";
 import { listenToSceneKeys } from "./keys.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
+import { OpeningVeil } from "./OpeningVeil.tsx";
 
 // The text stays readable while the canvas is loading, or if it's lost.
 const canvas = () => import("./SceneCanvas.tsx");
@@ -146,13 +147,6 @@ export function SceneLayout({ route }: SceneLayoutProps) {
       {lecture.layers}
     </div>
   );
-}
-
-/** Dims the previous step's picture while a slow device simulates the next step's run. */
-function OpeningVeil() {
-  const isSettled = useStore(getLessonPlayer(useLab()).state, ({ settled }) => settled);
-  const isStaged = usePage((page) => page.staged !== null);
-  return isStaged || isSettled ? null : <p className={styles.veil}>Loading…</p>;
 }
 
 /**
