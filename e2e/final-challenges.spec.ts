@@ -68,6 +68,46 @@ test("each cleared round unlocks the next one, and the plan has to pass them all
   await expect(round(2)).toBeDisabled();
 });
 
+test("a learner who comes back continues after the round that they cleared", async ({ page }) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=final");
+  await option(page, "Read quorum (R)", "5").check();
+  await reader.button("Run my plan").click();
+  await expect(verdictOf(page)).toContainText("Round 1 cleared!");
+  await page.reload();
+  await expect(page.getByRole("button", { name: /^Round 2/ })).toHaveAttribute("aria-current");
+  await expect(page.getByRole("button", { name: /^Round 3/ })).toBeDisabled();
+  await expect(option(page, "Read quorum (R)", "5")).toBeChecked();
+});
+
+test("a shortcut that removes the focused control moves the focus to the main button", async ({
+  page,
+}) => {
+  const reader = new Reader(page);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=final");
+  await expect(verdictOf(page)).toHaveAttribute("aria-busy", "false");
+  await reader.button("Unlock all rounds").press("PageDown");
+  await expect(reader.button("Edit plan")).toBeFocused();
+});
+
+test("switching to the child's story while a challenge loads doesn't open it", async ({ page }) => {
+  const reader = new Reader(page);
+  const code = Promise.withResolvers<void>();
+  await page.route("**/assets/challenge-player-*.js", (route) =>
+    code.promise.then(() => route.continue()),
+  );
+  await page.goto("./#/quorum?scene=end");
+  await reader.button("Take the final challenge").click();
+  await reader.setLevel("Like I’m five");
+  await expect(reader.button("Take the final challenge")).toHaveCount(0);
+  code.resolve();
+  await page.evaluate(() => window.netsplit.ready);
+  await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
+  await expect(reader.button("Run my plan")).toHaveCount(0);
+});
+
 test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {
   const reader = new Reader(page);
   const rounds = page.getByRole("list", { name: "Rounds" });
@@ -191,6 +231,21 @@ test("a phone shows every unlocked round's rules and goals while the learner pla
   await expect(others.getByRole("heading", { name: /^Round/ })).toHaveText([/1/, /2/, /4/]);
   await new Reader(page).button("Run my plan").click();
   await expect(others).toHaveCount(0);
+});
+
+test("a phone keeps a round's instructions while a run visits other rounds", async ({ page }) => {
+  const reader = new Reader(page);
+  const instructions = page.getByRole("list", { name: "New controls" });
+  await page.setViewportSize(SCREENS.phone);
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.goto("./#/quorum?scene=final");
+  await reader.button("Unlock all rounds").click();
+  await expect(instructions).toContainText("Drag the write bar");
+  await reader.button("Run my plan").click();
+  await expect(page.getByRole("button", { name: /^Round 1.*failed/ })).toHaveAttribute(
+    "aria-current",
+  );
+  await expect(instructions).toContainText("Drag the write bar");
 });
 
 test("the summary's Next lesson bar doesn't cover a practice question on a phone", async ({

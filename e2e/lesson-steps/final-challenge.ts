@@ -1,14 +1,20 @@
 import { readFileSync } from "node:fs";
 import { expect, type Page } from "@playwright/test";
 import type { FinalChallenge } from "../../src/sdk/teaching/final-challenge.ts";
+import {
+  MIN_WINDOW_WIDTH,
+  minWindowHeight,
+} from "../../src/ui/features/final-challenge/plan-placement.ts";
 import { readFinalChallengeFile } from "../../tools/vite/lessons.ts";
 import { centerOf, dragWithMouse } from "../pages/drag.ts";
 import { challengeFileOf, choose, verdictOf } from "../pages/final-challenge.ts";
 import { expectLegibleCloseUps, SCREENS } from "../pages/legibility.ts";
 import type { Reader } from "../pages/reader.ts";
 
-/** The narrowest window that has the plan under the stage. */
-const SMALL_LAPTOP = { width: 1280, height: 820 };
+/** Returns a small laptop's window that has the plan under the stage. */
+function smallLaptopFor(challenge: FinalChallenge) {
+  return { width: MIN_WINDOW_WIDTH, height: Math.max(820, minWindowHeight(challenge)) };
+}
 
 const planOn = (page: Page) => page.getByRole("group", { name: "Your plan" });
 /** Finds a question's handle or clickable parts in the picture. */
@@ -99,6 +105,7 @@ async function clearRounds(reader: Reader, lesson: string, plans: readonly strin
  */
 export async function checkFinalChallenge(reader: Reader, lesson: string): Promise<void> {
   const { page } = reader;
+  const challenge = readFinalChallengeFile(challengeFileOf(lesson));
   const golden = readFileSync(`src/lessons/${lesson}/golden/plans.golden.txt`, "utf8");
   await page.setViewportSize(SCREENS.laptop);
   await reader.goTo(lesson, "final");
@@ -106,7 +113,7 @@ export async function checkFinalChallenge(reader: Reader, lesson: string): Promi
   await expect(page.locator("[data-outcome=failed]")).toBeVisible();
   await expectLegibleCloseUps(page, "failed, on a laptop");
   await reader.button("Edit plan").click();
-  await page.setViewportSize(SMALL_LAPTOP);
+  await page.setViewportSize(smallLaptopFor(challenge));
   const clearing = golden.matchAll(/^Cleared “.+\n +(.+)$/gm).map(([, plan]) => plan!);
   await clearRounds(reader, lesson, clearing.toArray());
   await expectPlanToFit(page);
@@ -115,7 +122,7 @@ export async function checkFinalChallenge(reader: Reader, lesson: string): Promi
   await page.setViewportSize(SCREENS.phone);
   await choose(page, lesson, plan!.split(" | "));
   await expectPlanToFit(page);
-  await planInPicture(page, readFinalChallengeFile(challengeFileOf(lesson)));
+  await planInPicture(page, challenge);
   await choose(page, lesson, plan!.split(" | "));
   await runPlan(reader);
   await expect(reader.caption).toContainText("Gold!");

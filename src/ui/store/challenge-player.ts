@@ -17,6 +17,7 @@ import {
   type RoundResult,
 } from "../../worker/messages/plan.ts";
 import type { BeatPlayer } from "./beat-player.ts";
+import { clearedRoundsEntry, startingPoint, type StartingPoint } from "./cleared-rounds.ts";
 import { wait, type LessonSession } from "./lesson-session.ts";
 import { loadReporting, repeatReporting } from "./lost-files.ts";
 import { progress } from "./progress.ts";
@@ -64,8 +65,8 @@ export class ChallengePlayer {
   readonly state: StoreApi<ChallengeState>;
   /** Whether the remaining rounds of this attempt jump straight to their results. */
   #skips = false;
-  /** Whether the learner had a medal when this player last read or saved their progress. */
-  #hadMedal: boolean;
+  /** How many rounds the learner's progress unlocked when this player last read or saved it. */
+  #savedRounds: number;
 
   /** Loads a lesson's final challenge. Returns null if the lesson has none. */
   static async load(lesson: string, session: LessonSession, beats: BeatPlayer) {
@@ -81,12 +82,10 @@ export class ChallengePlayer {
     private readonly session: LessonSession,
     private readonly beats: BeatPlayer,
   ) {
-    this.#hadMedal = progress.has(lesson, "medal");
+    const start = this.#startingPoint();
+    this.#savedRounds = start.unlocked;
     this.state = createStore<ChallengeState>(() => ({
-      plan: challenge.questions.map(({ initial }) => initial),
-      round: 0,
-      unlocked: this.#hadMedal ? challenge.rounds.length : 1,
-      cleared: 0,
+      ...start,
       phase: "planning",
       results: [],
       played: 0,
@@ -94,9 +93,9 @@ export class ChallengePlayer {
     }));
   }
 
-  /** Whether a reset or an import has added or removed the learner's medal, which decides how many rounds are open. */
+  /** Whether a reset or an import has changed how many rounds the learner's progress unlocks. */
   get isOutdated(): boolean {
-    return this.#hadMedal !== progress.has(this.lesson, "medal");
+    return this.#savedRounds !== this.#startingPoint().unlocked;
   }
 
   /** Whether any round can flag a violation on the stage. */
@@ -227,10 +226,22 @@ export class ChallengePlayer {
       attempts: [...earlier, { plan, passed, score, hint }],
     });
     this.session.state.setState({ settled: true });
-    if (score === null) return;
-    const stars = medalOf(this.challenge.scoring, score);
-    progress.done({ lesson: this.lesson, what: "medal", id: this.lesson, stars });
-    this.#hadMedal = true;
+    this.#save(plan, passed, score);
+  }
+
+  /** Saves a plan's medal, or else the plan itself if it got further than any that is saved. */
+  #save(plan: Plan, passed: number, score: number | null): void {
+    const { lesson, challenge } = this;
+    if (score !== null) {
+      const stars = medalOf(challenge.scoring, score);
+      progress.done({ lesson, what: "medal", id: lesson, stars });
+    } else if (passed >= this.#startingPoint().unlocked)
+      progress.done(clearedRoundsEntry(lesson, passed, plan));
+    this.#savedRounds = this.#startingPoint().unlocked;
+  }
+
+  #startingPoint(): StartingPoint {
+    return startingPoint(this.challenge, this.lesson, progress.list.getState());
   }
 
   /** Stops what is playing. Returns a function that is true until the next interruption. */

@@ -8,7 +8,7 @@ import { createStore, type StoreApi } from "zustand/vanilla";
  * The kinds of progress entries. Only earlier versions created `tour` entries, which are now kept but not counted. A
  * `prediction` is a question that the learner got right on the first try. A `revealed` entry says that the learner has
  * seen the solution to a challenge or an exercise. A `medal` comes from a lesson's final challenge, and its `stars` are 1
- * for bronze, 2 for silver, and 3 for gold.
+ * for bronze, 2 for silver, and 3 for gold. A `round` entry says how far the learner got before winning a medal.
  */
 export const ACHIEVEMENTS = [
   "opened",
@@ -22,6 +22,7 @@ export const ACHIEVEMENTS = [
   "revealed",
   "medal",
   "puzzle",
+  "round",
 ] as const;
 export type Achievement = (typeof ACHIEVEMENTS)[number];
 
@@ -33,7 +34,7 @@ export interface Done {
   /**
    * Identifies what was completed. A challenge uses its ID, and a scene, a puzzle, a toy (`experiment`), or an exercise (`turn`) uses the scene's
    * number. `opened`, `lesson`, and `medal` entries use the lesson's ID. A Sandbox experiment uses its example's ID and its
-   * own number, as in `web-app-2`.
+   * own number, as in `web-app-2`. A `round` uses the number of cleared rounds and the plan's options, as in `2-1-3-0`.
    */
   readonly id: string;
   /** The best score over all attempts, from 0 to 3. Absent for achievements that aren't scored. */

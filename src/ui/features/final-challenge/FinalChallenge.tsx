@@ -6,6 +6,7 @@ import { ChallengeCard } from "./ChallengeCard.tsx";
 import { ChallengeControls } from "./ChallengeControls.tsx";
 import { Instructions } from "./Instructions.tsx";
 import { OtherRounds } from "./OtherRounds.tsx";
+import { MIN_WINDOW_WIDTH, minWindowHeight } from "./plan-placement.ts";
 import { PlanEditor } from "./PlanEditor.tsx";
 import { RoundCards } from "./RoundCards.tsx";
 
@@ -15,18 +16,14 @@ export interface FinalChallengeProps {
   readonly part: "card" | "controls";
 }
 
-/** Returns how tall a window must be for the picture to stay large above the plan, in CSS pixels. */
-function windowHeightFor({ challenge: { questions } }: ChallengePlayer): number {
-  if (!questions.some(({ isTimed }) => isTimed)) return 680;
-  return questions.length < 4 ? 820 : 960;
-}
-
 /**
  * Shows a part of a lesson's final challenge. If the window has room, the plan is under the picture that it changes,
  * and the pane lists the rounds. Otherwise, they trade places, because the pane can scroll.
  */
 export function FinalChallenge({ player, part }: FinalChallengeProps) {
-  const hasRoom = useMedia(`(min-width: 1280px) and (min-height: ${windowHeightFor(player)}px)`);
+  const hasRoom = useMedia(
+    `(min-width: ${MIN_WINDOW_WIDTH}px) and (min-height: ${minWindowHeight(player.challenge)}px)`,
+  );
   const isPlanBelow = !usePage((page) => page.presenter) && hasRoom;
   const wasPlanBelow = useRef(isPlanBelow);
   // A change of layout, such as after zooming, removes the focused control.
