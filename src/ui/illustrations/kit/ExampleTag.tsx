@@ -9,7 +9,7 @@ export function ExampleTag(
 ) {
   return (
     <Explained
-      as="Sketch: a made-up example, not part of the simulation"
+      as="Sketch: drawn to explain an idea, not simulated"
       forChild="Pretend: we made this picture up"
     >
       <Chip {...place} text={useEnvironment().isForChild ? "Pretend" : "Sketch"} />
