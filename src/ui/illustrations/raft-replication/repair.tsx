@@ -17,7 +17,6 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
-import { Key } from "./parts/Key.tsx";
 import { endOf } from "./parts/Row.tsx";
 import { Calendar, Car, Engine, Track, Wreck } from "./parts/Stock.tsx";
 
@@ -316,11 +315,6 @@ function Picture({ facts, width: fullWidth, height, messages }: PictureProps<Yar
         <>
           <Check {...pair} isRejected={isRejected} />
           {!isForChild && <Pointer {...pair} />}
-          {!isForChild && scale > 1 && (
-            <At x={-4} y={14} scale={1 / scale}>
-              <Key hasFaded={false} />
-            </At>
-          )}
         </>
       )}
       {leader.log.map(({ index }) => (

@@ -12,12 +12,13 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Key, KEY_WIDTH } from "./parts/Key.tsx";
+import { arrivalOf } from "./parts/arrival.ts";
+import { Hall } from "./parts/Hall.tsx";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { isNoise, isRepeat } from "./parts/noise.ts";
 import { Booking, Route } from "./parts/Routes.tsx";
 import { endOf, Row, stopOf, tailOf, type Layout } from "./parts/Row.tsx";
-import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
+import { Bandmate, Banner, describeTour, Venue } from "./parts/Skyline.tsx";
 import { isReply, messageAt } from "./parts/traffic.ts";
 
 const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
@@ -25,6 +26,8 @@ const NARROW = { engine: 46, banner: 66, header: 20, footer: 24, pitch: 48, sidi
 const SHORT_BANNER = 66;
 /** The room for the calendars or only for Alice's messages, and the height of the chasm between the sides of a partition. */
 const [LEAD, ARROW_ROOM, CHASM] = [64, 12, 28];
+/** The narrowest and the widest hall, the room for an erased booking, and the room for the clients in the banner. */
+const [MIN_HALL, MAX_HALL, WRECK, BAND] = [170, 240, 76, 366];
 
 /** Returns the indexes whose copies matter: the leader's last write if it's recent, and an entry that can commit it. */
 function countedBy({ log }: Train, countsOld: boolean): number[] {
@@ -62,17 +65,26 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const last = Math.max(facts.hasCalendars ? 4 : 5, longest);
   // The lab's places have longer names, so a phone fits fewer of them.
   const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
-  const [left, first, trunk] = [
-    lead + sizes.engine + 9,
-    last - columns + 1,
-    width - (isWide ? 12 : 6),
-  ];
+  const [left, first] = [lead + sizes.engine + 9, last - columns + 1];
   // The calendars narrow the tracks, which still need room for an erased booking.
   const siding = sizes.siding + (facts.hasCalendars ? 12 : 0);
   const pitch = Math.min(sizes.pitch, (width - left - siding) / columns);
   const xOf = (index: number) => left + (index - first + 0.5) * pitch;
+  // Once a read has sent the band somewhere, that hall fills the space behind the trains.
+  const arrival = isLab || you !== null || facts.focus === "copies" ? null : arrivalOf(facts);
+  const rear = xOf(longest + 0.5) + (trains.some(({ erased }) => erased) ? WRECK : 12);
+  const hallWidth = Math.min(MAX_HALL, width - 4 - rear);
+  const hasHall = arrival !== null && !isSplit && hallWidth >= MIN_HALL;
+  const right = hasHall ? width - hallWidth - 4 : width;
+  const trunk = right - (isWide && !hasHall ? 12 : 6);
+  const kept =
+    arrival?.isAstray === false &&
+    trains
+      .flatMap(({ log }) => log)
+      .find(({ text, index }) => text === facts.show && index >= first);
   const layout: Layout = {
     isWide,
+    hasHall,
     isSplit,
     hasCalendars,
     lead,
@@ -89,7 +101,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       !isCut(from, to) && (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
-    train.role === "down"
+    train.role === "down" || hasHall
       ? undefined
       : messageAt(
           train.id,
@@ -132,13 +144,50 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      {arrival?.isAstray && (
+        <rect
+          width={width}
+          height={height}
+          rx={10}
+          opacity={0.6}
+          style={{ fill: tint("bad", 0.25) }}
+        />
+      )}
       <Banner
         tour={{ ...facts, clients }}
         width={width}
         height={banner}
-        isHidden={deciding !== null}
+        isHidden={deciding !== null || hasHall}
         awaitsBand
       />
+      {hasHall && (
+        <At x={right + hallWidth / 2} y={4}>
+          <Hall arrival={arrival} width={hallWidth} height={height - 8} />
+        </At>
+      )}
+      {hasHall && arrival.isAstray && facts.show !== null && (
+        <At x={(BAND + trunk) / 2} y={banner - 3}>
+          <Venue
+            city={facts.show}
+            isShow
+            isStoodUp
+            isOn={false}
+            visitors={clients.filter(({ flewTo }) => flewTo === facts.show)}
+            width={trunk - BAND}
+            height={banner - 5}
+          />
+        </At>
+      )}
+      {kept && (
+        <rect
+          x={xOf(kept.index) - pitch / 2}
+          y={banner + 2}
+          width={pitch}
+          height={bottom - banner - 2}
+          rx={8}
+          style={{ fill: tint("good", 0.45) }}
+        />
+      )}
       {counted.map((index) => (
         <rect
           key={index}
@@ -157,11 +206,6 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           {Array.from({ length: Math.min(columns, longest) }, (_, i) => (
             <Text key={i} x={xOf(first + i)} text={String(first + i)} size={isWide ? 16 : 13} />
           ))}
-          {isWide && !isForChild && !isLab && xOf(longest) + 20 < trunk - KEY_WIDTH && (
-            <At x={trunk - KEY_WIDTH}>
-              <Key hasFaded={you === null && longest > 2} />
-            </At>
-          )}
         </At>
       )}
       {isSplit && (
@@ -242,7 +286,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       ))}
       <Cuts text={cuts} x={width / 2} y={height - 12} />
       {!isShort && note !== null && deciding === null && cuts === null && (
-        <At x={width - 8} y={height - sizes.footer / 2}>
+        <At x={right - 8} y={height - sizes.footer / 2}>
           <Chip anchor="end" text={note} hue="ink" look="solid" size={13} />
         </At>
       )}

@@ -29,6 +29,8 @@ export interface Layout {
   readonly lead: number;
   /** Whether a chasm already shows which servers are cut off. */
   readonly isSplit: boolean;
+  /** Whether the hall where the band arrived takes up the room for messages and labels. */
+  readonly hasHall: boolean;
   /** The distance between two cars, and a car's height. */
   readonly pitch: number;
   readonly car: number;
@@ -52,6 +54,9 @@ export const stopOf = (train: Train, { focus }: Yard, layout: Layout): number =>
   Math.max(tailOf(train, layout), focus === "check" ? layout.xOf(train.nextIndex - 0.5) : 0);
 
 const placeOf = ({ index, term }: NonNullable<Train["after"]>) => `#${index}, term ${term}`;
+
+/** Erasing a booking is a failure only if it was confirmed. */
+const hueOfWreck = ({ erased }: Train, { show }: Yard) => (erased === show ? "bad" : "gray");
 
 interface RowProps {
   readonly train: Train;
@@ -130,6 +135,18 @@ function Signal(props: RowProps) {
   const { isWide, trunk } = layout;
   const place = { x: trunk - 6, anchor: "end", size: isWide ? 14 : 13 } as const;
   const { nodeOf, isForChild, isLab, you } = useEnvironment();
+  if (layout.hasHall)
+    return (
+      train.erased && (
+        <At x={trunk - 34}>
+          {isForChild ? (
+            <Chip text={`${train.erased}\nerased!`} hue={hueOfWreck(train, yard)} size={13} />
+          ) : (
+            <Wreck city={train.erased} hue={hueOfWreck(train, yard)} />
+          )}
+        </At>
+      )
+    );
   if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
   const isVoting =
     message !== undefined && message.to === yard.hub && isReply(message) && isAboutVotes(message);
@@ -146,11 +163,7 @@ function Signal(props: RowProps) {
       />
     );
   if (message) return <Delivery {...props} message={message} />;
-  if (train.role === "down") {
-    // A crash turns a server's solid cars dashed, which would otherwise look like a lost commit.
-    const isExplained = isWide && !isForChild && train.log.length > 0 && tail + 240 < trunk;
-    return <Chip {...place} text={isExplained ? "down: forgot\nwhat’s final" : "down"} />;
-  }
+  if (train.role === "down") return <Chip {...place} text="down" />;
   if (deciding !== null) return null;
   if (train.isCutOff && !layout.isSplit)
     return (
@@ -200,8 +213,7 @@ function Signal(props: RowProps) {
         <Chip {...verdict} text={`✓ ${yard.show}${gap}kept`} hue="good" look="solid" />
       )
     );
-  // Erasing a booking is a failure only if it was confirmed.
-  const hue = train.erased === yard.show ? "bad" : "gray";
+  const hue = hueOfWreck(train, yard);
   if (!isWide || isForChild)
     return <Chip {...place} text={`${train.erased}\nerased!`} hue={hue} look="solid" />;
   return (

@@ -118,13 +118,15 @@ interface CarProps extends Box {
   readonly isPromised?: boolean;
 }
 
-/** Draws an entry in its term's color. It's dashed until the server knows that it's committed. */
+/** Draws an entry in its term's color, dashed until the server knows that it's committed. An entry without a booking is a flatcar. */
 export function Car({ entry, isCommitted, conflicts, isPromised, width, height }: CarProps) {
   const { term, text } = entry;
   const { isForChild, measure } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
   const ink = isCommitted ? SURFACE : "var(--ink)";
   const isWide = width > 50;
+  const isFlat = !isForChild && (text === "no-op" || text === "read");
+  const roof = isFlat ? -2 : -low;
   // Only the lab has names that are too long for a car.
   const fits = (size: number) => text.length < 6 || measure(text, size) <= width;
   return (
@@ -137,9 +139,9 @@ export function Car({ entry, isCommitted, conflicts, isPromised, width, height }
       )}
       <rect
         x={-right}
-        y={-low}
+        y={roof}
         width={width}
-        height={height}
+        height={low - roof}
         rx={5}
         strokeWidth={conflicts ? 3.5 : 2}
         strokeDasharray={isCommitted ? undefined : "5 4"}
@@ -149,10 +151,10 @@ export function Car({ entry, isCommitted, conflicts, isPromised, width, height }
         }}
       />
       <Text
-        y={isForChild ? 0 : isWide ? -9 : -7.5}
+        y={isForChild ? 0 : (isWide ? -9 : -7.5) - (isFlat ? 3 : 0)}
         text={fits(13) ? text : `${text.slice(0, 4)}…`}
-        size={isWide && fits(16) ? 16 : 13}
-        fill={ink}
+        size={isWide && !isFlat && fits(16) ? 16 : 13}
+        fill={isFlat ? "var(--ink)" : ink}
       />
       {!isForChild && (
         <Text y={7.5} text={`${isWide ? "term " : "t"}${term}`} size={13} weight={500} fill={ink} />
