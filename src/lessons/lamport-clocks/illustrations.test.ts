@@ -18,6 +18,15 @@ test("matching balances can miss the final challenge’s target", () => {
   });
 });
 
+test("the final challenge’s picture knows how slow each link is", () => {
+  const script = "set workload off\nlatency all 400ms\nlatency p>q 1.3s";
+  const links = expect.arrayContaining([
+    { from: "p", to: "q", delay: 1_300_000 },
+    { from: "q", to: "p", delay: 400_000 },
+  ]);
+  expect(figureOf(play(scenario, script, 0.9), "target-banks")).toMatchObject({ facts: { links } });
+});
+
 test("a path leads from a to e", () => {
   expect(figureOf(play(scenario, "3-a-path.txt", 1.45), "path")).toMatchObject({
     facts: { path: [0, 1, 2, 3, 4] },

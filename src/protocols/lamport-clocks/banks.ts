@@ -2,6 +2,7 @@
 import {
   defineChecks,
   figureMetric,
+  maxLatency,
   numberOf,
   type Illustration,
   type Micros,
@@ -75,6 +76,13 @@ interface Flight {
   readonly arrives: Micros;
 }
 
+/** One direction of the connection between two processes. */
+interface Link {
+  readonly from: NodeId;
+  readonly to: NodeId;
+  readonly delay: Micros;
+}
+
 export interface Race {
   readonly banks: readonly Bank[];
   /** The trips of the first updates and their acknowledgments. */
@@ -91,6 +99,8 @@ export interface Race {
   readonly span: Micros;
   /** The average time that a trip takes. */
   readonly delay: Micros;
+  /** How long a trip takes on each link. Only the final challenge's picture has these, for drawing the plan. */
+  readonly links: readonly Link[] | null;
 }
 
 /** The picture has room for this many processes, and for this many updates of each. */
@@ -230,6 +240,16 @@ function newlySent(known: Race["flights"], { nodes, packets }: World): Race["fli
   });
 }
 
+function linksOf({ nodes, network }: World): Link[] {
+  return nodes.flatMap((from) =>
+    nodes.flatMap((to) => {
+      const link = from === to ? null : network.link(from.index, to.index);
+      if (!link) return [];
+      return { from: from.spec.id, to: to.spec.id, delay: maxLatency(link.conditions.latency) };
+    }),
+  );
+}
+
 /** Shows when the first updates leave and arrive, next to each balance. With a `target`, matching balances can still be wrong. */
 const raceOf = (id: string, title: string, span: Micros, goal: { target?: number } = {}) =>
   defineChecks().defineMetric<Pick<Race, "flights" | "applied">>({
@@ -250,7 +270,8 @@ const raceOf = (id: string, title: string, span: Micros, goal: { target?: number
       if (!picture) return null;
       const { banks, hasStamps: isSorted } = picture.facts;
       const delay = numberOf(world.settings.parameters["delay"]);
-      const facts = { banks, flights, applied, span, delay, isSorted };
+      const links = goal.target === undefined ? null : linksOf(world);
+      const facts = { banks, flights, applied, span, delay, isSorted, links };
       return { ...picture, name: "lamport-clocks/race", facts };
     },
   });

@@ -32,9 +32,11 @@ function Picture(props: TrailProps) {
     chosen === null || isSolved
       ? `p’s last event gets ${facts.path.length}.\nGoal: ${target?.stamp}`
       : hintFor(facts, chosen);
+  // The gold path runs through the right gap, so it appears only after the first try.
+  const shown = chosen === null ? { ...facts, path: [] } : facts;
   return (
     <>
-      <Diagram {...props} facts={facts} sign={<Verdict text={text} width={props.width} />} />
+      <Diagram {...props} facts={shown} sign={<Verdict text={text} width={props.width} />} />
       {GAPS.map(
         (time, i) =>
           time !== chosen && (

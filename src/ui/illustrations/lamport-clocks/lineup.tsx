@@ -21,7 +21,13 @@ import { hueFor } from "./parts/people.ts";
 
 function Picture({ facts: { stones, line, path, isTotal }, width, height }: PictureProps<Lineup>) {
   const [size, font] = width > 500 ? [112, 22] : [62, 14];
-  const xOf = (place: number) => (width * (place + 0.5)) / line.length;
+  // A partial order leaves a gap on both sides of every stone.
+  const gaps = isTotal ? [] : Array.from({ length: line.length + 1 }, (_, i) => i - 0.5);
+  const xOf = (place: number) =>
+    isTotal
+      ? (width * (place + 0.5)) / line.length
+      : (width * (place + 0.75)) / (line.length + 0.5);
+  const loose = stones.find((_, i) => !path.includes(i));
   const [row, under] = [0.63 * height, 0.89 * height];
   return (
     <>
@@ -45,12 +51,24 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
         text="Arrows: happened before"
         size={Math.max(13, font - 5)}
       />
+      {loose &&
+        gaps.map((place) => (
+          <At key={place} x={xOf(place)} y={row}>
+            <circle
+              r={0.23 * size}
+              strokeWidth={2.5}
+              strokeDasharray="6 5"
+              style={{ fill: SURFACE, stroke: color(hueFor(loose.node)) }}
+            />
+            <Text text="?" size={1.3 * font} weight={800} hue={hueFor(loose.node)} />
+          </At>
+        ))}
       {stones.map(({ node, stamp }, i) => {
         const place = line.indexOf(i);
         const isLoose = !path.includes(i);
         const hue = hueFor(node);
         return (
-          <At key={i} x={place < 0 ? 0.46 * width : xOf(place)} y={place < 0 ? 0.27 * height : row}>
+          <At key={i} x={place < 0 ? width / 2 : xOf(place)} y={place < 0 ? 0.27 * height : row}>
             <circle
               r={0.38 * size}
               strokeWidth={3}
@@ -87,7 +105,7 @@ function Picture({ facts: { stones, line, path, isTotal }, width, height }: Pict
                   x={0.4 * size}
                   y={-0.5 * size}
                   side="right"
-                  text={"Where does\nmy event go?"}
+                  text={"I fit in\nany gap!"}
                   size={font}
                 />
               ))}
