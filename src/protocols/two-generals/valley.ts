@@ -13,6 +13,8 @@ export interface Capture {
 interface Tonight extends Dawn {
   readonly night: number;
   readonly captures: readonly Capture[];
+  /** The number of the message that each messenger delivered. */
+  readonly arrivals: readonly number[];
   /** The travel times of the plan and the first ack, once each has left. */
   readonly departed: readonly Micros[];
   /** The generals who attacked at dawn, or null until then. */
@@ -31,11 +33,22 @@ export interface Valley extends Omit<Tonight, "first" | "departed"> {
   readonly trips?: readonly [plan: Micros, ack: Micros];
 }
 
+const arrive = (state: Tonight, { night, number }: Letter): Tonight =>
+  night === state.night ? { ...state, arrivals: [...state.arrivals, number] } : state;
+
 const valleyMetric = (id: string, hasTimetable: boolean) =>
-  defineChecks<typeof logEvents>().defineMetric<Tonight>({
+  defineChecks<typeof logEvents, Letter>().defineMetric<Tonight>({
     id,
-    start: () => ({ ...BEFORE_DAWN, night: 1, captures: [], departed: [], attackers: null }),
+    start: () => ({
+      ...BEFORE_DAWN,
+      night: 1,
+      captures: [],
+      arrivals: [],
+      departed: [],
+      attackers: null,
+    }),
     on: {
+      deliver: { Plan: arrive, Confirmation: arrive },
       drop(state, { data }) {
         const { night, number } = data.message as Letter;
         if (night !== state.night) return state;
@@ -46,6 +59,7 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
           ...state,
           night,
           captures: [],
+          arrivals: [],
           departed: [meanDelay(world, "g1", "g2")],
           attackers: null,
         }),
@@ -57,7 +71,7 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
           ...state,
           night,
           attackers,
-          ...(night !== state.night && { captures: [] }),
+          ...(night !== state.night && { captures: [], arrivals: [] }),
         })),
       },
     },
@@ -66,19 +80,20 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
       const night = nightAt(time, settings);
       const hasBegun = night > state.night && time >= duskOf(night, settings);
       return hasBegun && nodes[0]!.status === "crashed"
-        ? { ...state, night, captures: [], attackers: null }
+        ? { ...state, night, captures: [], arrivals: [], attackers: null }
         : hasTimetable
           ? { ...state }
           : state;
     },
     read: () => [],
-    figure: ({ night, captures, departed, attackers }, world): Illustration<Valley> => ({
+    figure: ({ night, captures, arrivals, departed, attackers }, world): Illustration<Valley> => ({
       type: "illustration",
       name: "two-generals/valley",
       title: "It takes both armies",
       facts: {
         night,
         captures,
+        arrivals,
         attackers,
         generals: world.nodes.map(({ spec }) => spec.id),
         copies: Number(world.settings.parameters["copies"]),

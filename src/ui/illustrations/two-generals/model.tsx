@@ -18,12 +18,14 @@ const ASSUMPTIONS = [
     name: "Lossy link",
     text: "Any message\ncan be lost.",
     words: "Help!",
+    top: -59,
     prop: <Captives count={1} hue="blue" direction={1} />,
   },
   {
-    name: "Honest nodes",
+    name: "Honest generals",
     text: "No general\nlies or crashes.",
     words: "Trust us!",
+    top: -44,
     prop: ["g1", "g2"].map((id, i) => (
       <Person key={id} id={id} x={32 * i - 16} y={-21} size={42} mood="happy" />
     )),
@@ -36,10 +38,10 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <Scenery width={width} height={height} fill={SCENERY.night} />
       <Scenery y={0.58 * height} width={width} height={height} fill={SCENERY.grass} />
-      {ASSUMPTIONS.map(({ name, text, words, prop }, i) => (
+      {ASSUMPTIONS.map(({ name, text, words, top, prop }, i) => (
         <At key={name} x={width * (0.28 + 0.44 * i)} y={0.66 * height}>
           <At scale={scale}>{prop}</At>
-          <Bubble y={-64 * scale} text={words} size={font} />
+          <Bubble y={top * scale} text={words} size={font} />
           <Chip y={1.6 * font} text={name} hue="blue" look="solid" size={font} />
           <Text y={4.2 * font} text={text} size={font} />
         </At>

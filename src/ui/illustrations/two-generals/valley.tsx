@@ -10,8 +10,6 @@ import {
   Mark,
   Person,
   pushApart,
-  SCENERY,
-  Scenery,
   Speech,
   useEnvironment,
   type Drawing,
@@ -20,9 +18,12 @@ import {
 } from "../kit/index.ts";
 import { Ambush } from "./parts/Ambush.tsx";
 import { Army, City, Tent } from "./parts/Armies.tsx";
+import { Chain } from "./parts/Chain.tsx";
 import { King, tauntOf } from "./parts/King.tsx";
+import { Landscape } from "./parts/Landscape.tsx";
 import { Captives, Messenger, Roadblock } from "./parts/Messenger.tsx";
 import { House, Seesaw, Storm } from "./parts/Playground.tsx";
+import { Survivor } from "./parts/Survivor.tsx";
 import { Timetable } from "./parts/Timetable.tsx";
 import { verdictOf } from "./parts/verdict.ts";
 
@@ -52,39 +53,6 @@ function placesOf({ width, height }: PictureProps<Valley>) {
   const field = 0.54 * height;
   const margin = width < 500 ? 58 : 84;
   return { scale, field, margin, road: height - 52, camps: [margin, width - margin] };
-}
-
-function Landscape(props: PictureProps<Valley>) {
-  const { facts, width, height, time } = props;
-  const { field, road } = placesOf(props);
-  const isDay = facts.attackers !== null;
-  const late = Math.max(0, Math.min(1, (time - facts.dusk) / (facts.dawn - facts.dusk)));
-  const [top, low] = [field - 0.16 * height, field - 0.07 * height];
-  return (
-    <>
-      <Scenery width={width} height={height} fill={isDay ? SCENERY.dawn : SCENERY.night} />
-      <At x={width * (isDay ? 0.8 : 0.32 + 0.36 * late)} y={0.15 * height}>
-        {isDay ? (
-          <circle r={0.075 * height} style={{ fill: `light-dark(${SCENERY.sun}, var(--star))` }} />
-        ) : (
-          <path d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15" style={{ fill: "var(--star)" }} />
-        )}
-      </At>
-      <path
-        d={`M0 ${top} Q${0.16 * width} ${top - 30} ${0.34 * width} ${low} H${0.66 * width} Q${0.84 * width} ${top - 30} ${width} ${top} V${height} H0 Z`}
-        style={{ fill: SCENERY.hill }}
-      />
-      <path
-        d={`M0 ${field - 8} Q${width / 2} ${field - 26} ${width} ${field - 8} V${height} H0 Z`}
-        style={{ fill: SCENERY.grass }}
-      />
-      <path
-        d={`M40 ${road - 4} H${width - 40}`}
-        strokeWidth={26}
-        style={{ stroke: SCENERY.sand }}
-      />
-    </>
-  );
 }
 
 /** Draws a general's camp and army, which marches to the walls if the general attacks. */
@@ -141,6 +109,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   const isAway = isForChild && !isDown && props.facts.attackers?.includes(id) === true;
   if (isAway) return null;
   const { attackers } = props.facts;
+  const unease = attackers === null && known?.pending && !isDown ? "worried" : undefined;
   const isDefeat = attackers?.length === 1 && !isDown;
   const isVictory = attackers?.length === 2 && !isDown;
   const dismay = attackers?.includes(id) ? "sad" : "worried";
@@ -162,7 +131,7 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
             id={id}
             size={size}
             shirt={isDown ? "gray" : undefined}
-            mood={isHidden ? "neutral" : isDefeat ? dismay : isVictory ? "happy" : undefined}
+            mood={isHidden ? "neutral" : isDefeat ? dismay : isVictory ? "happy" : unease}
           />
         </At>
         {isDown && <Mark kind="cross" x={0.4 * size} y={-0.4 * size} size={0.36 * size} />}
@@ -241,17 +210,20 @@ function Road(props: PictureProps<Valley>) {
   // A late messenger speaks only where his bubble is clear of the generals' bubbles.
   const canSpeak = !isLabelCentered && !isForChild && Math.abs(runnerX - width / 2) < 0.21 * width;
   const copiesOf = (number: number) => captures.filter((one) => one.number === number).length;
+  // The captives shrink unless there are at most two, who carried the same message.
+  const isPacked = captures.length > 2 || copiesOf(captures[0]?.number ?? 0) < captures.length;
+  const isSaved = facts.attackers?.length === 2 && facts.acks === 1 && copiesOf(1) > 0;
 
   /** Draws the copies of a general's latest captured message. They leave the road while it's in use. */
   const cageOf = (side: number) => {
     const latest = captures.findLast(({ number }) => number % 2 === side);
     if (!latest) return null;
-    const size = runner ? small : captures.length > 1 ? (isNarrow ? 0.5 : 0.9) : LONE * scale;
+    const size = runner ? small : isPacked ? (isNarrow ? 0.5 : 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
     const count = copiesOf(latest.number);
     const offset =
       captures.length > 1
-        ? outward * (32 * scale + 62 * size)
+        ? outward * (isPacked ? 32 * scale + 62 * size : 68 * scale)
         : isBlocked
           ? outward * (isForChild ? 76 : 56) * scale
           : 0;
@@ -339,6 +311,15 @@ function Road(props: PictureProps<Valley>) {
         </g>
       )}
       {[0, 1].map(cageOf)}
+      {isSaved && (
+        <At x={isPacked ? start + (isNarrow ? 4 : 44) : width / 2 - 68 * scale} y={road}>
+          <Survivor
+            count={facts.arrivals.filter((number) => number === 1).length}
+            scale={isPacked && isNarrow ? 0.6 : LONE * scale}
+            hasLabel={!isPacked || !isNarrow}
+          />
+        </At>
+      )}
       {[0, 1].flatMap(runnersOf)}
       {runner && (
         <Chip
@@ -358,15 +339,17 @@ function Road(props: PictureProps<Valley>) {
 function Picture(props: PictureProps<Valley>) {
   const { isForChild, isChallenge, isLab } = useEnvironment();
   const { generals, attackers, trips } = props.facts;
-  const { scale, field } = placesOf(props);
+  const { scale, field, road } = placesOf(props);
   // The final challenge's timeline needs room above the towers.
   const zoom = isForChild ? 1.7 : isChallenge ? 0.82 : 1;
   const taunt = isForChild || trips ? null : tauntOf(props.facts);
-  const isStory = !isForChild && !isChallenge && !isLab && !trips && props.deciding === null;
-  const verdict = isStory ? verdictOf(props.facts) : null;
+  const isStory = !isForChild && !isChallenge && !isLab && !trips;
+  const verdict = isStory && props.deciding === null ? verdictOf(props.facts) : null;
+  const hasChain = isStory && attackers === null;
   return (
     <>
-      <Landscape {...props} />
+      <Landscape {...props} field={field} road={road} />
+      {hasChain && <Chain {...props} />}
       <At x={props.width / 2} y={field - 4} scale={zoom * scale}>
         {isForChild ? (
           <Seesaw riders={generals.map((id) => (attackers?.includes(id) ? id : null))} />

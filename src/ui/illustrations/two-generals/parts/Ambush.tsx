@@ -3,6 +3,7 @@ import type { Valley } from "../../../../protocols/two-generals/valley.ts";
 import {
   At,
   color,
+  EDGE,
   Emblem,
   Explained,
   Handle,
@@ -47,7 +48,6 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
   const startOf = (i: number) => dusk + Math.ceil(i / 2) * trips[0] + Math.floor(i / 2) * trips[1];
   const sent = [...Array(round + 2).keys()].filter((i) => startOf(i) < deadline);
   const right = xOf(dusk + SPAN);
-  const room = right - xOf(Math.max(dawn, startOf(sent.length)));
   return (
     <>
       <rect
@@ -57,22 +57,17 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
         height={20}
         style={{ fill: SCENERY.dawn }}
       />
-      <path d={`M${xOf(dawn)} -10 v20`} strokeWidth={3} style={{ stroke: color("orange") }} />
-      {deadline < dawn && (
-        <path d={`M${xOf(deadline)} -11 v22`} strokeWidth={3} style={{ stroke: color("bad") }} />
-      )}
-      {room > 42 && (
-        <Text
-          x={right - 5}
-          anchor="end"
-          text={room > 80 ? `dawn: ${dawn / 1e6} s` : "dawn"}
-          size={13}
-        />
-      )}
       {sent.map((i) => {
         const x = xOf(startOf(i));
         const length = xOf(startOf(i + 1)) - x;
         const isLate = startOf(i + 1) > deadline;
+        // The label goes in the longest stretch that no line crosses.
+        const lines = [deadline, dawn].map(xOf).filter((at) => x < at && at < x + length);
+        const edges = [x, ...lines, x + length];
+        const [from, to] = edges
+          .slice(1)
+          .map((edge, j) => [edges[j]!, edge] as const)
+          .reduce((one, other) => (other[1] - other[0] > one[1] - one[0] ? other : one));
         const [name, short] = i === 0 ? ["plan", "P"] : [`ack ${i}`, String(i)];
         return (
           <g key={i}>
@@ -86,10 +81,29 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
                 style={{ fill: shade(isLate ? "bad" : HUES[i % 2]!) }}
               />
             </Explained>
-            <Text x={x + length / 2} text={length > 38 ? name : short} size={13} fill={SURFACE} />
+            <Text
+              x={(from + to) / 2}
+              text={to - from > 38 ? name : short}
+              size={13}
+              fill={SURFACE}
+            />
           </g>
         );
       })}
+      {deadline < dawn && (
+        <path d={`M${xOf(deadline)} -11 v22`} strokeWidth={3} style={{ stroke: color("bad") }} />
+      )}
+      <At x={xOf(dawn)}>
+        <Explained as="Dawn: the deadline for every message">
+          <g strokeWidth={1.2} style={{ fill: "var(--star)", stroke: EDGE }}>
+            <rect x={-1.5} y={-11} width={3} height={22} />
+            <circle r={right < 500 ? 3.5 : 6.5} />
+          </g>
+        </Explained>
+        {startOf(sent.length) <= dawn && right - xOf(dawn) > 50 && (
+          <Text x={11} anchor="start" text="dawn" size={13} />
+        )}
+      </At>
     </>
   );
 }

@@ -18,10 +18,11 @@ interface MessengerProps {
   /** 1 to run to the right, and -1 to run to the left. */
   readonly direction: number;
   readonly isCaptured?: boolean;
+  readonly hasArrived?: boolean;
 }
 
 /** Draws a runner with a note, standing on the origin. In the child's story, it's a paper airplane. */
-export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
+export function Messenger({ hue, direction, isCaptured, hasArrived }: MessengerProps) {
   const { isForChild } = useEnvironment();
   const outline = { stroke: EDGE, strokeWidth: 2 };
   return (
@@ -35,7 +36,11 @@ export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
       ) : (
         <>
           <path
-            d={isCaptured ? "M-3 0 V-14 M3 0 V-14" : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"}
+            d={
+              isCaptured || hasArrived
+                ? "M-3 0 V-14 M3 0 V-14"
+                : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"
+            }
             fill="none"
             {...outline}
           />
@@ -48,7 +53,13 @@ export function Messenger({ hue, direction, isCaptured }: MessengerProps) {
             {...outline}
             style={{ fill: tint(hue, 0.75) }}
           />
-          <Head x={1} y={-35} size={19} look={5} mood={isCaptured ? "sad" : "neutral"} />
+          <Head
+            x={1}
+            y={-35}
+            size={19}
+            look={5}
+            mood={isCaptured ? "sad" : hasArrived ? "happy" : "neutral"}
+          />
           {!isCaptured && <Envelope x={17} y={-22} size={18} hue={hue} />}
         </>
       )}

@@ -9,3 +9,11 @@ export function verdictOf({ attackers, captures }: Valley): { text: string; hue:
     ? { text: "Saved by a spare, this time", hue: "good" }
     : { text: "Lucky: no message was lost", hue: "blue" };
 }
+
+/** Returns the weather, which celebrates a win and mourns a defeat. For the enemy, a lone attack is the win. */
+export function weatherOf({ attackers }: Pick<Valley, "attackers">, isEnemy: boolean) {
+  if (!attackers) return "night";
+  if (attackers.length === 0) return "calm";
+  const hasCityFallen = attackers.length > 1;
+  return hasCityFallen === isEnemy ? "rain" : "fireworks";
+}
