@@ -36,7 +36,7 @@ export interface Cafeteria {
   readonly copy: string | null;
   readonly isDirty: boolean;
   readonly policy: "cache-aside" | "write-through" | "write-back";
-  readonly onMiss: "query" | "lease" | "single-flight";
+  readonly onMiss: "query" | "lease";
   readonly refused: Refusal | null;
   /** Whether a crash emptied the cache, and nothing has been stored since. */
   readonly isWiped: boolean;
@@ -117,11 +117,7 @@ export const dishOn = (disk: Readonly<Record<string, unknown>>): string =>
 
 export const rulesIn = (settings: Settings): Pick<Cafeteria, "policy" | "onMiss"> => ({
   policy: settings.parameters["policy"] as Cafeteria["policy"],
-  onMiss: ruleOn(settings, SINGLE_FLIGHT)
-    ? "single-flight"
-    : ruleOn(settings, LEASE)
-      ? "lease"
-      : "query",
+  onMiss: ruleOn(settings, LEASE) ? "lease" : "query",
 });
 
 export const cafeteria = defineChecks<typeof logEvents, CachingMessage>().defineMetric<Notes>({

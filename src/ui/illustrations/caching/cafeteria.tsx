@@ -259,6 +259,8 @@ function Picture(props: Props) {
   const links = facts.kiosks.flatMap(({ id }) => ["cache", "db"].map((b) => ({ a: id, b })));
   if (facts.policy !== "cache-aside") links.push({ a: "cache", b: "db" });
   const { queries = 0 } = facts;
+  // While the lab's cache is down, every read falls back to the database.
+  const isRushed = queries >= RUSH || (isLab && nodeOf("cache")?.status === "crashed");
   const complaint =
     isLab || deciding || nodeOf("db")?.status === "crashed" ? null : complaintOf(facts);
   // A crashed web server explains itself, so the replies that it misses are left out.
@@ -293,13 +295,7 @@ function Picture(props: Props) {
         <Kitchen
           {...kitchen}
           isDown={nodeOf("db")?.status === "crashed"}
-          mood={
-            complaint || queries >= RUSH
-              ? "worried"
-              : facts.answers.length > 0
-                ? "neutral"
-                : "happy"
-          }
+          mood={complaint || isRushed ? "worried" : facts.answers.length > 0 ? "neutral" : "happy"}
         >
           <Counter {...props} />
           {queries > 0 && (

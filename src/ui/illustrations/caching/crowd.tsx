@@ -19,21 +19,13 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Signs, TtlBar } from "./parts/Plan.tsx";
-import {
-  Chalkboard,
-  Dish,
-  Flame,
-  Hall,
-  Kitchen,
-  QUERIES_PER_SLIP,
-  Slip,
-  Ticket,
-} from "./parts/Props.tsx";
+import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 const SHIRTS = { board: "blue", kitchen: "purple" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
+const MOST_SLIPS = 100;
 
 const inHall = (places: Crowd["places"]): number => places.filter((one) => one === "hall").length;
 
@@ -118,14 +110,14 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
         mood={isSwamped ? "sad" : queries > 1 ? "worried" : "happy"}
       >
         <Dish dish={menu} size={dish} x={-0.18 * box.width} y={8} />
-        {Array.from({ length: Math.min(30, Math.ceil(queries / QUERIES_PER_SLIP)) }, (_, i) => (
+        {Array.from({ length: Math.min(MOST_SLIPS, queries) }, (_, i) => (
           <At
             key={i}
-            x={box.width * (0.11 * (i % 5) - 0.38)}
-            y={box.height / 2 - 9 - dish * (0.2 + 0.17 * Math.floor(i / 5))}
+            x={box.width * (0.06 * (i % 9) - 0.41)}
+            y={box.height / 2 - 9 - dish * (0.17 + 0.095 * Math.floor(i / 9))}
             rotate={((i * 37) % 50) - 25}
           >
-            <Slip size={0.4 * dish} />
+            <Slip size={0.33 * dish} />
           </At>
         ))}
         {isSwamped && <Flame x={0.08 * box.width} y={4} size={0.6 * dish} />}

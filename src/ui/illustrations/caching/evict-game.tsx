@@ -25,8 +25,8 @@ const VERDICTS = {
 };
 
 /** The history's center, its dishes' size, and the places of its days and its scores. */
-const WIDE = { y: 300, dish: 38, days: 28, card: 39, tall: 64 };
-const NARROW = { y: 216, dish: 21, days: 18, card: 27, tall: 43 };
+const WIDE = { y: 305, dish: 38, days: 27, card: 36, tall: 60 };
+const NARROW = { y: 221, dish: 21, days: 18, card: 24, tall: 41 };
 
 interface ScoreProps {
   readonly name: string;
@@ -84,7 +84,7 @@ function History({
   const { y, dish, days, card, tall } = isWide ? WIDE : NARROW;
   return (
     <At x={12} y={y}>
-      <Panel x={-6} y={dish / 2 - 2} width={width - 12} height={card + tall + 2 - dish / 2} />
+      <Panel x={-6} y={-dish / 2 - 4} width={width - 12} height={card + tall + 4 + dish / 2} />
       {game.reads.map((day, i) => (
         <At key={i} x={step * (i + 0.5)}>
           {i > game.next ? (
@@ -190,14 +190,14 @@ function Picture({ width, height }: PictureProps<null>) {
       </At>
       <Chip
         x={14}
-        y={0.585 * height}
+        y={0.575 * height}
         anchor="start"
         text={isLoop ? "Round 2: the reads go in a loop" : "Round 1: the reads, oldest first"}
         size={text}
         hue="gray"
       />
       <Cheer when={isWon && isLoop} />
-      <ExampleTag x={width - 12} y={0.585 * height} anchor="end" size={13} />
+      <ExampleTag x={width - 12} y={0.575 * height} anchor="end" size={13} />
       <History game={game} start={ROUNDS[isLoop ? 1 : 0]} width={width} size={text} />
       <Chip
         x={14}

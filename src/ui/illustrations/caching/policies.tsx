@@ -6,6 +6,7 @@ import {
   Emblem,
   ExampleTag,
   Panel,
+  Person,
   SCENERY,
   Text,
   type Drawing,
@@ -20,7 +21,6 @@ const POLICIES = [
     ms: 40,
     next: "misses",
     survivor: "spaghetti",
-    behind: "The cache, if no\ndelete arrives",
   },
   {
     name: "Write-through",
@@ -28,7 +28,6 @@ const POLICIES = [
     ms: 40,
     next: "hits",
     survivor: "spaghetti",
-    behind: "The cache, if a\nreply is lost",
   },
   {
     name: "Write-back",
@@ -36,67 +35,68 @@ const POLICIES = [
     ms: 20,
     next: "hits",
     survivor: "soup",
-    behind: "The database,\nuntil it’s updated",
   },
 ] as const;
-const QUESTIONS = [
-  "How long do the write’s messages take?",
-  "What does the next read do?",
-  "What if the cache crashes right away?",
-  "Even with leases, who can keep the old menu?",
-];
+/** Each row's question, and where it starts and ends as fractions of the table's height. */
+const ROWS = [
+  ["How long does a write take?", 0, 0.25],
+  ["What does the next read do?", 0.25, 0.5],
+  ["What if the cache crashes right away?", 0.5, 1],
+] as const;
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [size, header] = width > 500 ? [18, 76] : [13, 58];
-  const [column, row] = [(width - 12) / 3, (height - header - 2) / QUESTIONS.length];
-  const yOf = (i: number) => header + row * (i + 0.61);
+  const [size, header] = width > 500 ? [18, 80] : [13, 58];
+  const [column, table] = [(width - 12) / 3, height - header - 2];
+  const yOf = (fraction: number) => header + table * fraction;
+  const figure = Math.min(0.25 * table, 0.46 * column);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      {QUESTIONS.map((text, i) => (
-        <At key={text} y={header + row * i}>
-          <Panel x={5} y={0} width={width - 10} height={row - 4} />
-          <Text x={14} y={0.9 * size} anchor="start" text={text} size={size} weight={500} />
+      {ROWS.map(([text, from, to]) => (
+        <At key={text} y={yOf(from)}>
+          <Panel x={6} y={0} width={width - 12} height={table * (to - from) - 6} />
+          <Text x={16} y={size} anchor="start" text={text} size={size} weight={500} />
         </At>
       ))}
-      {POLICIES.map(({ name, emblem, ms, next, survivor, behind }, i) => {
+      {POLICIES.map(({ name, emblem, ms, next, survivor }, i) => {
         const isKept = survivor === "spaghetti";
-        const bar = (0.42 * column * ms) / 40;
+        const bar = (0.38 * column * ms) / 40;
         return (
           <At key={name} x={6 + column * (i + 0.5)}>
             <Emblem name={emblem} y={0.33 * header} size={0.52 * header} />
             <Text y={0.79 * header} text={name} size={size + 2} />
-            <At x={-0.42 * column} y={yOf(0)}>
+            <At y={yOf(0.155)}>
               <rect
+                x={-bar}
                 y={-0.7 * size}
                 width={bar}
                 height={1.4 * size}
                 rx={5}
                 style={{ fill: color("blue") }}
               />
-              <Text x={bar + 6} anchor="start" text={`${ms} ms`} size={size + 1} />
+              <Text x={6} anchor="start" text={`${ms} ms`} size={size + 1} />
             </At>
             <Chip
-              y={yOf(1)}
+              y={yOf(0.405)}
               text={`It ${next}`}
               hue={next === "hits" ? "good" : "warning"}
               size={size}
             />
-            <At y={yOf(2)}>
-              <Dish dish={survivor} x={-0.31 * column} size={2.5 * size} />
-              <Chip
-                x={0.14 * column}
-                text={isKept ? "write kept" : "write lost"}
-                hue={isKept ? "good" : "bad"}
-                look={isKept ? "soft" : "solid"}
-                size={size}
-              />
+            <At y={yOf(0.73)}>
+              <Person look={3} x={-0.48 * figure} size={figure} mood={isKept ? "happy" : "sad"} />
+              <Dish dish={survivor} x={0.45 * figure} y={0.16 * figure} size={0.85 * figure} />
             </At>
-            <Text y={yOf(3)} text={behind} size={size} />
+            <Chip
+              y={yOf(0.92)}
+              text={isKept ? "write kept" : "write lost"}
+              hue={isKept ? "good" : "bad"}
+              look={isKept ? "soft" : "solid"}
+              size={size}
+            />
           </At>
         );
       })}
-      <ExampleTag x={width - 10} y={header + 14} anchor="end" size={13} />
+      <ExampleTag x={width - 12} y={header + 17} anchor="end" size={13} />
     </>
   );
 }

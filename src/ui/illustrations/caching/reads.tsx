@@ -1,4 +1,4 @@
-/** A thousand reads: the hits stay on the chalkboard, and each miss becomes an order in the kitchen. */
+/** A thousand reads: each is a dot on the chalkboard, and each miss becomes an order in the kitchen. */
 import type { Thousand } from "../../../protocols/caching/metrics.ts";
 import {
   Arrow,
@@ -11,7 +11,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Chalkboard, Dish, Hall, Kitchen, Slip } from "./parts/Props.tsx";
+import { Chalkboard, Hall, Kitchen, Slip } from "./parts/Props.tsx";
+import { Tally } from "./parts/Tally.tsx";
 
 const MOST_ORDERS = 60;
 
@@ -48,40 +49,31 @@ function Picture(props: PictureProps<Thousand>) {
   const isTall = height > 300;
   const box = {
     y: 8,
-    width: (width > 500 ? 0.33 : 0.34) * width,
+    width: 0.29 * width,
     height: isTall ? 0.58 * height : height - 42,
   };
-  const perRow = isTall && queries <= 25 ? 5 : 10;
-  const order = Math.min((0.6 * box.width) / perRow, (box.height - 42) / 4);
+  const board = { ...box, width: 0.47 * width };
+  const perRow = queries <= 25 ? 5 : 10;
+  const order = Math.min((0.6 * box.width) / perRow, (box.height - 46) / 5.4);
   const level = 0.6 * box.height;
-  const server = width > 500 ? 76 : 48;
+  const server = width > 500 ? 64 : 40;
+  const [left, right] = [8 + board.width, width - 8 - box.width];
+  const middle = (left + right) / 2;
   // The cache never talks to the database, so each miss goes back through a web server.
   const legs = [
-    { text: "misses", from: box.width + 12, to: (width - server) / 2, hue: "blue" },
-    { text: "queries", from: (width + server) / 2, to: width - box.width - 12, hue: "purple" },
+    [left, middle - server / 2],
+    [middle + server / 2, right],
   ] as const;
   const label = { y: box.height + 26, size: width > 500 ? 16 : 13, look: "solid" } as const;
   return (
     <>
       <Hall width={width} height={height} floor={box.height + 12} />
-      <Chalkboard x={12} {...box} isDown={false}>
-        <Dish
-          dish="soup"
-          y={-0.04 * box.height}
-          size={Math.min(0.52 * box.height, 0.7 * box.width)}
-        />
-        <Text
-          y={0.3 * box.height}
-          text={`${hits} hits`}
-          size={Math.min(0.15 * box.height, 0.18 * box.width)}
-        />
+      <Chalkboard x={8} {...board} isDown={false}>
+        <At y={8}>
+          <Tally misses={queries} width={board.width - 26} height={board.height - 44} />
+        </At>
       </Chalkboard>
-      <Kitchen
-        x={width - 12 - box.width}
-        {...box}
-        isDown={false}
-        mood={queries > 15 ? "worried" : "happy"}
-      >
+      <Kitchen x={right} {...box} isDown={false} mood={queries > 15 ? "worried" : "happy"}>
         {Array.from({ length: Math.min(queries, MOST_ORDERS) }, (_, i) => (
           <Slip
             key={i}
@@ -95,27 +87,20 @@ function Picture(props: PictureProps<Thousand>) {
           />
         ))}
       </Kitchen>
-      <Machine id="Web" x={width / 2} y={level} width={server} height={server + 8} hue="green">
+      <Machine id="Web" x={middle} y={level} width={server} height={server + 8} hue="green">
         <Slip size={0.4 * server} />
       </Machine>
-      {legs.map(({ text, from, to, hue }) => (
-        <At key={text} y={level}>
-          <Arrow from={[from + 2, 0]} to={[to - 2, 0]} hue={hue} width={width > 500 ? 5 : 3} />
-          {width > 500 && (
-            <Text x={(from + to) / 2} y={-34} text={`${queries}\n${text}`} hue={hue} size={16} />
-          )}
-        </At>
-      ))}
-      {/* When two runs are compared, the hit rate is next to each title. */}
-      {isTall && (
-        <Chip
-          x={6 + box.width / 2}
-          {...label}
-          text={`${hits < 995 ? Math.round(hits / 10) : hits / 10}% hits`}
-          hue="good"
+      {legs.map(([from, to]) => (
+        <Arrow
+          key={from}
+          from={[from + 2, level]}
+          to={[to - 2, level]}
+          hue="purple"
+          width={width > 500 ? 5 : 3}
         />
-      )}
-      <Chip x={width - 6 - box.width / 2} {...label} text={`${queries} queries`} hue="purple" />
+      ))}
+      <Chip x={8 + board.width / 2} {...label} text={`${hits} hits`} hue="good" />
+      <Chip x={right + box.width / 2} {...label} text={`${queries} queries`} hue="purple" />
       {isTall && <Panel x={4} y={0.725 * height} width={width - 8} height={0.265 * height} />}
       {isTall && <Waits {...props} />}
     </>

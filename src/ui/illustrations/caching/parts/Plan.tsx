@@ -23,7 +23,6 @@ const SIGNS = {
   "write-back": ["Write-back", "hourglass-not-done"],
   query: ["Just query", "running-shoe"],
   lease: ["Leases", "ticket"],
-  "single-flight": ["Single flight", "raised-hand"],
 } as const;
 
 /** Draws the TTL as a bar that the learner can stretch. The origin is its label's left end. */

@@ -200,7 +200,7 @@ export function Flame({ size, ...spot }: Spot & { size: number }) {
   );
 }
 
-/** In a stampede, each order slip stands for this many queries. */
+/** On the stampede's timeline, each order slip stands for this many queries. */
 export const QUERIES_PER_SLIP = 4;
 const MOST_SLIPS = 6;
 

@@ -1,0 +1,35 @@
+/** A thousand reads as dots, in reading order. */
+import { color, Explained, WHITE } from "../../kit/index.ts";
+import { missesAmong } from "./misses.ts";
+
+const [COLUMNS, ROWS] = [50, 20];
+
+/** Draws a small dot for each hit and a large one for each miss. The origin is the grid's center. */
+export function Tally({ misses, width, height }: Record<"misses" | "width" | "height", number>) {
+  const [across, down] = [width / COLUMNS, height / ROWS];
+  const xOf = (read: number) => across * ((read % COLUMNS) + 0.5) - width / 2;
+  const yOf = (read: number) => down * (Math.floor(read / COLUMNS) + 0.5) - height / 2;
+  const dot = 0.7 * Math.min(across, down);
+  const dots = Array.from({ length: COLUMNS * ROWS }, (_, i) => `M${xOf(i)} ${yOf(i)} h0`);
+  return (
+    <>
+      <path
+        d={dots.join(" ")}
+        strokeWidth={dot}
+        strokeLinecap="round"
+        style={{ stroke: color("good") }}
+      />
+      {missesAmong(dots.length, misses).map((read) => (
+        <Explained key={read} as="Miss: the copy had expired">
+          <circle
+            cx={xOf(read)}
+            cy={yOf(read)}
+            r={1.3 * dot}
+            strokeWidth={0.3 * dot}
+            style={{ fill: color("purple"), stroke: WHITE }}
+          />
+        </Explained>
+      ))}
+    </>
+  );
+}
