@@ -92,7 +92,7 @@ export interface Street {
 /** The street has room for the hall, the bakery, and the band. */
 const SHOPS = 3;
 const STATES = { began: "free", yes: "prepared", commit: "committed", abort: "aborted" } as const;
-const RECORDS = { began: "no promise", yes: "voted yes", commit: "commit", abort: "abort" };
+const RECORDS = { began: "started", yes: "voted yes", commit: "commit", abort: "abort" };
 
 const logOf = <Entry>({ disk }: NodeState) => (disk["log"] as readonly Entry[] | undefined) ?? [];
 
@@ -199,7 +199,7 @@ export function withCrashes(id: string, draw: (world: World) => Illustration<Str
 const BROKEN_RULES = {
   unanimity: "Booking the party without every shop’s yes",
   "log-before-vote": "Broken rule: shops don’t log their votes",
-  "log-before-decide": "Broken rule: the decision isn’t logged first",
+  "log-before-decide": "Broken rule: a crash erases the decision",
   "wait-when-prepared": "Broken rule: shops give up after a timeout",
 };
 

@@ -1,13 +1,18 @@
 /** The party’s three shops and their coordinator. Three-phase commit plays on the same street. */
 import type { Street } from "../../../protocols/two-phase-commit/street.ts";
-import type { Drawing, PictureProps } from "../kit/index.ts";
+import { useEnvironment, type Drawing, type PictureProps } from "../kit/index.ts";
+import { withBrokenPromise } from "./parts/broken-promise.ts";
 import { Plan } from "./parts/Plan.tsx";
 import { streetDrawing } from "./parts/street-drawing.tsx";
 
 function Picture(props: PictureProps<Street>) {
+  const isMisled = useEnvironment().nodeOf("c1")?.outcomes?.latest.note === "misled";
   return (
     <>
-      <streetDrawing.Picture {...props} />
+      <streetDrawing.Picture
+        {...props}
+        facts={isMisled ? withBrokenPromise(props.facts) : props.facts}
+      />
       <Plan {...props} />
     </>
   );

@@ -35,6 +35,31 @@ function remarkOn(shops: Street["shops"], isSabotage: boolean): string {
   return GRIPES.find((_, i) => shops[i]?.isMissing) ?? boast;
 }
 
+interface GuestProps {
+  readonly index: number;
+  readonly x: number;
+  readonly bottom: number;
+  readonly size: number;
+  readonly mood: "happy" | "worried" | "sad";
+}
+
+/** Draws one guest, whose party hat droops if the party is ruined. */
+export function Guest({ index, x, bottom, size, mood }: GuestProps) {
+  const { isForChild } = useEnvironment();
+  return (
+    <At x={x} y={bottom - 0.42 * size} scale={size / 50}>
+      <Person look={LOOKS[index] ?? (isForChild ? 3 : 2)} size={50} mood={mood} />
+      <At y={-10} rotate={mood === "sad" ? 42 : 0}>
+        <path
+          d="M-7 -12 L0 -28 L7 -12 Z"
+          strokeWidth={1.5}
+          style={{ fill: tint(hueOf(index), 0.7), stroke: EDGE }}
+        />
+      </At>
+    </At>
+  );
+}
+
 interface GuestsProps extends PictureProps<Street> {
   /** Whether they have to stand at the edges, because the road has wires on it. */
   readonly isAside: boolean;
@@ -44,7 +69,6 @@ export function Guests({ facts, width, height, isAside }: GuestsProps) {
   const { shops } = facts;
   const isSabotage = useIsSabotage(facts);
   const { isNarrow } = layoutOf(width, height);
-  const { isForChild } = useEnvironment();
   const isRuined = shops.some(({ isMissing }) => isMissing);
   const size = isNarrow ? 38 : 50;
   const places = isAside
@@ -53,16 +77,7 @@ export function Guests({ facts, width, height, isAside }: GuestsProps) {
       ? [26, 66, 136, 304, 344]
       : [93, 147, 300, 573, 627];
   const guests = places.map((x, i) => (
-    <At key={i} x={x} y={height - 0.42 * size} scale={size / 50}>
-      <Person look={LOOKS[i] ?? (isForChild ? 3 : 2)} size={50} mood={isRuined ? "sad" : "happy"} />
-      <At y={-10} rotate={isRuined ? 42 : 0}>
-        <path
-          d="M-7 -12 L0 -28 L7 -12 Z"
-          strokeWidth={1.5}
-          style={{ fill: tint(hueOf(i), 0.7), stroke: EDGE }}
-        />
-      </At>
-    </At>
+    <Guest key={i} index={i} x={x} bottom={height} size={size} mood={isRuined ? "sad" : "happy"} />
   ));
   return (
     <>

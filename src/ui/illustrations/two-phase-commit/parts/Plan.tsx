@@ -30,17 +30,10 @@ export function Plan(props: PictureProps<Street>) {
           const [x, y] = along(from, to, 0.5);
           return <Emblem key={b} name="scissors" x={x} y={y} size={isNarrow ? 22 : 32} />;
         })}
-      {!isNarrow && props.facts.log.length === 0 && (
-        <Chip
-          x={props.width / 2}
-          y={props.height - 16}
-          text={`Links to cut: ${CUTS[cuts]!.length}`}
-          hue="blue"
-          size={15}
-        />
-      )}
-      {bandCrash > 0 && restart(columns[2]!, top + (isNarrow ? 34 : 46), band)}
-      {coordinatorCrash > 0 && restart(desk[0], desk[1] - 9, coordinator)}
+      {bandCrash > 0 &&
+        restart(columns[2]! + (isNarrow ? 0 : 60), top + (isNarrow ? 34 : -38), band)}
+      {coordinatorCrash > 0 &&
+        restart(desk[0] - (isNarrow ? 0 : 88), desk[1] - (isNarrow ? 9 : 52), coordinator)}
     </g>
   );
 }

@@ -1,6 +1,7 @@
-/** The road has room for one thing at a time: the guests, the worries of blocked shops, or the phases. */
+/** The road has room for one thing at a time: the guests, the shops’ remarks, or the phases. */
 import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
 import { Bubble, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { Aftermath } from "./Aftermath.tsx";
 import { Guests } from "./Guests.tsx";
 import { layoutOf } from "./layout.ts";
 import { PhaseSigns } from "./PhaseSigns.tsx";
@@ -55,6 +56,8 @@ export function Road(props: PictureProps<Street>) {
         size={isNarrow ? 14 : 22}
       />
     );
+  // Only three-phase commit says whether it needs a majority.
+  if (!isDown && !isByTheBook && needsMajority === undefined) return <Aftermath {...props} />;
   if (!isDown) return !isForChild && isByTheBook && log.length > 0 && <PhaseSigns {...props} />;
   const isAsking = props.messages.some(
     ({ label, fate }) => label === "decision?" && fate === "flying",

@@ -36,9 +36,7 @@ export function Sides(props: PictureProps<Street>) {
   const border = useBorder(props);
   if (border === null || isForChild) return null;
   const { columns, top, shopHeight, shopWidth, isNarrow } = layoutOf(width, height);
-  const sides = needsMajority
-    ? [columns.slice(0, border), columns.slice(border, shops.length)]
-    : [];
+  const sides = needsMajority ? [[0, border] as const, [border, shops.length] as const] : [];
   return (
     <At y={top + shopHeight}>
       {!needsMajority && (
@@ -51,15 +49,18 @@ export function Sides(props: PictureProps<Street>) {
           size={13}
         />
       )}
-      {sides.map((side) => {
-        const [first, last, isMajority] = [side[0]!, side.at(-1)!, 2 * side.length > shops.length];
+      {sides.map(([from, to]) => {
+        const [first, last] = [columns[from]!, columns[to - 1]!];
+        // A crashed shop can't reply, so it doesn't count toward a majority.
+        const running = shops.slice(from, to).filter(({ isDown }) => !isDown).length;
+        const isMajority = 2 * running > shops.length;
         return (
           <Chip
             key={first}
             x={(first + last) / 2}
             y={isNarrow ? 39 : 44}
             width={last - first + shopWidth}
-            text={`${side.length} of ${shops.length}: ${isMajority ? "majority" : "minority"}`}
+            text={`${running} of ${shops.length}: ${isMajority ? "majority" : "minority"}`}
             hue={isMajority ? "good" : "warning"}
             size={isNarrow ? 13 : 17}
           />

@@ -27,7 +27,7 @@ const MEANINGS: Partial<Record<Shop["state"], `${string}: ${string}`>> = {
   "in doubt": "In doubt: voted yes, and the decision is overdue",
   uncertain: "Uncertain: voted yes, and doesn’t know the result of the vote",
   committable: "Committable: has a pre-commit, but no decision yet",
-  abortable: "Abortable: has a pre-abort, logged with the number (#) of that attempt",
+  abortable: "Abortable: has a pre-abort, but no decision yet",
 };
 
 interface LogSlipProps {
@@ -228,7 +228,8 @@ function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
           {(lock !== null || !hasMark) && <Padlock day={lock} />}
         </Explained>
       </At>
-      {hasMark && (
+      {/* A green check would make a crashed shop look healthy. */}
+      {hasMark && (isMissing || !isDown) && (
         <Explained
           as={isMissing && "Missing: the booking committed, but not at this shop"}
           forChild={isMissing && "Missing: the party is on, but not at this shop"}

@@ -18,6 +18,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { Good, hueOfWord } from "./Goods.tsx";
+import { Verdict } from "./Verdict.tsx";
 
 type Props = PictureProps<Sequence>;
 
@@ -173,9 +174,10 @@ function Wait(props: Props) {
 
 /** Outlines all the time that the coordinator is willing to wait for votes. */
 function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
-  const { xOf, rowAt, start, left } = scalesOf(props);
+  const { xOf, rowAt, start, left, isNarrow } = scalesOf(props);
   const end = xOf(start + timeout);
   const { decision } = props.facts;
+  const isSnug = decision?.text === "commit" && start + timeout - decision.at <= SNUG;
   return (
     <>
       <rect
@@ -188,7 +190,7 @@ function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
         strokeDasharray="5 4"
         style={{ fill: SURFACE, stroke: color("orange") }}
       />
-      {decision?.text === "commit" && start + timeout - decision.at <= SNUG && (
+      {isSnug && isNarrow && (
         <Chip
           x={props.width - 8}
           y={rowAt(1)}
@@ -196,7 +198,7 @@ function Timeout({ timeout, ...props }: Props & { readonly timeout: number }) {
           text="★ Just in time!"
           hue="good"
           look="solid"
-          size={props.width > 500 ? 18 : 13}
+          size={13}
         />
       )}
       {(!decision || end - xOf(decision.at) > 66) && (
@@ -277,6 +279,7 @@ function Picture(props: Props) {
   const { tracks, decision, timeout } = facts;
   const { xOf, yOf, start, left, gap, isTall, isNarrow, isDetailed, isRoster } = scalesOf(props);
   const size = Math.min(30, gap - 3);
+  const isAllUp = facts.periods.every(({ kind }) => kind !== "down");
   return (
     <>
       {isDetailed && <Phases {...props} />}
@@ -319,6 +322,14 @@ function Picture(props: Props) {
             />
           )}
         </At>
+      )}
+      {timeout !== undefined && decision && isAllUp && !isNarrow && (
+        <Verdict
+          x={width - 54}
+          y={props.height - 38}
+          isCommitted={decision.text === "commit"}
+          isSnug={start + timeout - decision.at <= SNUG}
+        />
       )}
       {isRoster && <Roster {...props} />}
       <Handle

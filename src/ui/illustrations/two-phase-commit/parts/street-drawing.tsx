@@ -77,8 +77,11 @@ function Rift(props: PictureProps<Street>) {
   const cuts = facts.shops.map(({ id }) => isCut("tm", id));
   const isTotal = cuts.every(Boolean);
   const joinsCrack = border !== null && cuts[0] !== cuts.at(-1);
-  if (!isFull || deciding !== null || !(isTotal || joinsCrack)) return null;
-  const level = (desk[1] + DESK_HEIGHT + top) / 2 + 6;
+  // In a wide strip, the desk is next to the shops instead of above them.
+  const isShown = isFull ? isTotal || joinsCrack : isNarrow && joinsCrack;
+  if (!isShown || deciding !== null) return null;
+  const tooth = isFull ? 10 : 4;
+  const level = (desk[1] + DESK_HEIGHT + top) / 2 + 0.6 * tooth;
   const from = joinsCrack
     ? (columns[border - 1]! + columns[border]!) / 2 - (isNarrow ? 2.5 : 8)
     : 0;
@@ -87,7 +90,7 @@ function Rift(props: PictureProps<Street>) {
   const start = joinsCrack ? `M${from} ${top} L${from + step} ${level}` : `M0 ${level}`;
   return (
     <path
-      d={`${start} ${`l${step} -10 l${step} 10 `.repeat(teeth)}`}
+      d={`${start} ${`l${step} ${-tooth} l${step} ${tooth} `.repeat(teeth)}`}
       strokeWidth={4}
       style={{ fill: "none", stroke: color("bad") }}
     />
