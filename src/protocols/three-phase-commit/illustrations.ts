@@ -24,7 +24,6 @@ import { isEnough, needsQuorum, PROTOCOLS } from "./termination.ts";
 
 export interface States {
   readonly shops: readonly Shop[];
-  readonly isTwoPhase: boolean;
 }
 
 export interface Islands {
@@ -169,14 +168,14 @@ export const stateDiagram = figureMetric("states", (world): Illustration<States>
   type: "illustration",
   name: "three-phase-commit/states",
   title: "Each participant’s state",
-  facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
+  facts: { shops: threePhaseStreet(world).shops },
 }));
 
 export const party = figureMetric("party", (world): Illustration<States> => ({
   type: "illustration",
   name: "three-phase-commit/party",
   title: "The big day",
-  facts: { shops: threePhaseStreet(world).shops, isTwoPhase: isTwoPhase(world) },
+  facts: { shops: threePhaseStreet(world).shops },
 }));
 
 export const rounds = sequenceMetric("rounds", 600 * MILLISECOND, (facts) => ({

@@ -21,13 +21,7 @@ import { Grandma } from "./parts/Grandma.tsx";
 
 type Move = readonly [from: ShopState, to: ShopState, label: string];
 
-const TWO_PHASES: readonly Move[] = [
-  ["free", "prepared", "vote yes"],
-  ["free", "aborted", "vote no"],
-  ["prepared", "aborted", "abort"],
-  ["prepared", "committed", "commit"],
-];
-const THREE_PHASES: readonly Move[] = [
+const MOVES: readonly Move[] = [
   ["free", "uncertain", "vote yes"],
   ["free", "aborted", "vote no"],
   ["uncertain", "aborted", "abort"],
@@ -41,7 +35,6 @@ const COLUMNS: Partial<Record<ShopState, number>> = { free: 0, committable: 2, c
 /** What a participant knows in each state. */
 const KNOWLEDGE: Partial<Record<ShopState, string>> = {
   free: "I haven’t\nvoted.",
-  prepared: "I know only\nmy own vote.",
   uncertain: "I know only\nmy own vote.",
   committable: "Everyone\nvoted yes.",
   committed: "The party\nis on!",
@@ -55,23 +48,16 @@ const spaceOf = ({ state }: Shop): ShopState => (state === "abortable" ? "uncert
 /** Draws the guest of honor, who comments on the state of her party. */
 function Commentary({ facts: { shops }, width, height }: PictureProps<States>) {
   const size = 0.2 * height + 28;
-  const isOff = shops.some(({ state }) => state === "aborted");
   const isOn = shops.every(({ state }) => state === "committed");
   return (
     <At x={width - 0.65 * size} y={height - 0.64 * size}>
-      <Grandma size={0.64 * size} mood={isOff ? "sad" : isOn ? "happy" : "neutral"} />
+      <Grandma size={0.64 * size} mood={isOn ? "happy" : "neutral"} />
       <Bubble
         x={-0.5 * size}
         side="left"
         size={17}
-        hue={isOff ? "bad" : isOn ? "good" : undefined}
-        text={
-          isOff
-            ? "I waited 100\nyears for this?"
-            : isOn
-              ? "100 candles,\nplease!"
-              : "I’m not getting\nany younger."
-        }
+        hue={isOn ? "good" : undefined}
+        text={isOn ? "100 candles,\nplease!" : "I’m not getting\nany younger."}
       />
     </At>
   );
@@ -79,28 +65,24 @@ function Commentary({ facts: { shops }, width, height }: PictureProps<States>) {
 
 function Picture(props: PictureProps<States>) {
   const {
-    facts: { shops, isTwoPhase },
+    facts: { shops },
     width,
     height,
   } = props;
-  const [isTall, isNarrow] = [height > 250, width < 500];
-  const moves = isTwoPhase ? TWO_PHASES : THREE_PHASES;
-  const spaces = [...new Set(moves.flatMap(([from, to]) => [from, to]))];
-  const radius = isTall ? (isNarrow ? 31 : 47) : 0.17 * height;
-  const [top, bottom] = isTall
-    ? [0.42 * height, 0.82 * height]
-    : [radius + 24, height - radius - 5];
+  const isNarrow = width < 500;
+  const spaces = [...new Set(MOVES.flatMap(([from, to]) => [from, to]))];
+  const radius = isNarrow ? 31 : 47;
+  const [top, bottom] = [0.42 * height, 0.82 * height];
   const margin = isNarrow ? 42 : 64;
   const placeOf = (state: ShopState): Point => [
     margin + ((width - 2 * margin) * (COLUMNS[state] ?? 1)) / 3,
     state === "aborted" ? bottom : top,
   ];
-  const isSplit = shops.some(({ isMissing }) => isMissing);
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
       {!isNarrow && <Commentary {...props} />}
-      {moves.map(([from, to, label]) => (
+      {MOVES.map(([from, to, label]) => (
         <Explained
           key={from + to}
           as={
@@ -113,11 +95,11 @@ function Picture(props: PictureProps<States>) {
             from={placeOf(from)}
             to={placeOf(to)}
             gap={radius + 2}
-            width={isTall ? 3.5 : 2.5}
+            width={3.5}
             hue={hueOfWord(to)}
             isDashed={from === "committable" && to === "aborted"}
             labelAt={0.48}
-            label={!isNarrow && (isTall || to !== "aborted" || from === "free") ? label : undefined}
+            label={isNarrow ? undefined : label}
           />
         </Explained>
       ))}
@@ -125,7 +107,7 @@ function Picture(props: PictureProps<States>) {
         const [x, y] = placeOf(state);
         const knowledge = KNOWLEDGE[state];
         const isFinal = state === "aborted" || state === "committed";
-        const hue = isSplit && isFinal ? "bad" : hueOfWord(state);
+        const hue = hueOfWord(state);
         const name =
           state === "aborted"
             ? ({ x: radius + 8, y: 0.5 * radius, anchor: "start" } as const)
@@ -141,16 +123,10 @@ function Picture(props: PictureProps<States>) {
               {...name}
               text={state === "free" ? "initial" : state}
               hue={hue}
-              size={isNarrow ? 13 : isTall ? 19 : 15}
+              size={isNarrow ? 13 : 19}
             />
-            {isTall && knowledge && (
-              <Bubble
-                y={-radius - 30}
-                text={knowledge}
-
-                hue={hue}
-                size={isNarrow ? 13 : 17}
-              />
+            {knowledge && (
+              <Bubble y={-radius - 30} text={knowledge} hue={hue} size={isNarrow ? 13 : 17} />
             )}
           </At>
         );
@@ -179,10 +155,7 @@ function Picture(props: PictureProps<States>) {
 export default {
   sizes: [
     [720, 450],
-    [720, 180],
     [370, 330],
-    [360, 170],
-    [360, 130],
   ],
   describe: ({ facts }) =>
     facts.shops

@@ -12,7 +12,8 @@ import {
 } from "../kit/index.ts";
 import { layoutOf } from "../two-phase-commit/parts/layout.ts";
 import { streetDrawing } from "../two-phase-commit/parts/street-drawing.tsx";
-import { isBlocked, isCommitHidden } from "./parts/blocked.ts";
+import { isBlocked, isCommitHidden, isOutnumbered } from "./parts/blocked.ts";
+import { Letdown } from "./parts/Letdown.tsx";
 
 const isConfirmation = ({ label }: Traveler): boolean => label === "done";
 
@@ -61,14 +62,13 @@ function Picture(props: PictureProps<Street>) {
     props.width,
     props.height,
   );
-  const { isChallenge, dialFor, plan, isForChild, nodeOf } = useEnvironment();
+  const { isChallenge, isForChild, nodeOf, you, isCutEitherWay } = useEnvironment();
   // In final-challenge.md, option n of the second question cuts off the n shops on the right.
   const crackAt = (count: number): Point => [
     Math.max(18, Math.min(props.width - 18, props.width * (1 - count / shops.length))),
     // On a phone, the messages need the room above the shops.
     top + (isNarrow ? 42 : -22),
   ];
-  const [x] = crackAt(plan?.[1] ?? 0);
   const band = shops[2];
   const isSolo =
     !isLab &&
@@ -112,21 +112,32 @@ function Picture(props: PictureProps<Street>) {
     ...props.facts,
     shops: shops.map((shop) => ({
       ...shop,
-      isBlocked: isStuck && !shop.isDown,
+      isBlocked:
+        (isStuck && !shop.isDown) ||
+        // The label would answer the question of a learner who plays a shop.
+        (you === null && isOutnumbered(shop, props.facts, isCutEitherWay)),
       isStranded: isCommitHidden(props.facts) && !shop.isDown,
     })),
     // Once a majority has decided, its backup's notes only repeat what the shops show.
     tally: !isLab && deciderIn(props.facts) ? null : props.facts.tally,
   };
+  const messages = isSolo || isJammed ? [] : messagesOf(props);
+  // Grandma fits only if the hall's wires are gone and the bakery's message has moved the guests aside.
+  const hasRoom =
+    !isShort &&
+    isCutEitherWay("p1", "p3") &&
+    messages.some(({ from, to }) => from === "p2" && to === "p3");
+  const isLetDown =
+    hasRoom &&
+    !isLab &&
+    !isForChild &&
+    you === null &&
+    shops.every(({ isMissing }, i) => isMissing === i > 0);
   const alice = nodeOf("c1");
   const isAboutToAsk = isFull && !isLab && !isChallenge && !alice?.waitingSince && !alice?.outcomes;
   return (
     <>
-      <streetDrawing.Picture
-        {...props}
-        facts={facts}
-        messages={isSolo || isJammed ? [] : messagesOf(props)}
-      />
+      <streetDrawing.Picture {...props} facts={facts} messages={messages} />
       {isAboutToAsk && (
         <Bubble
           x={client[0]}
@@ -134,15 +145,6 @@ function Picture(props: PictureProps<Street>) {
           shift={isNarrow ? 32 : 16}
           text={"All three,\nor nothing!"}
           size={isNarrow ? 13 : 16}
-        />
-      )}
-      {dialFor("crack") && !isNarrow && (
-        <Chip
-          x={x < 160 ? x + 80 : x - 80}
-          y={top - 22}
-          text={`Shops cut off: ${plan?.[1] ?? 0}`}
-          hue="blue"
-          size={15}
         />
       )}
       {(isOff || isJammed || isUnblocked || isUnited) && (
@@ -153,6 +155,7 @@ function Picture(props: PictureProps<Street>) {
           look="solid"
         />
       )}
+      {isLetDown && <Letdown x={0.45 * props.width} bottom={props.height} />}
       <Handle setting="crack" at={crackAt} isBare />
       {isSolo && (
         <Bubble

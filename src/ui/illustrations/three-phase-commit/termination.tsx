@@ -8,7 +8,6 @@ import {
   Crown,
   Emblem,
   ExampleTag,
-  Mark,
   Panel,
   Person,
   SURFACE,
@@ -20,13 +19,9 @@ import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Good } from "../two-phase-commit/parts/Goods.tsx";
 import { Backdrop, PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
+import { Rulebook, RULES } from "./parts/Rulebook.tsx";
 import { RECIPIENTS, ruleFor, statesAfterSending } from "./parts/termination.ts";
 
-const RULES = [
-  { finds: "Someone\nhas decided", action: "Forward that\ndecision", hue: "good" },
-  { finds: "Someone is\ncommittable", action: "Pre-commit,\nthen commit", hue: "purple" },
-  { finds: "Everyone\nis uncertain", action: "Abort", hue: "blue" },
-] as const;
 const PHASES = [
   { name: "pre-commit", hue: "purple" },
   { name: "commit", hue: "good" },
@@ -48,7 +43,6 @@ function Picture({ width, height }: PictureProps<null>) {
   const [size, shopWidth, shopHeight] = width > 500 ? [18, 176, 140] : [13, 106, 100];
   const [ground, track] = [0.68 * height, 0.25 * height];
   const [left, step] = [0.25 * width, 0.122 * width];
-  const [cardWidth, cardHeight] = [width / 3 - 10, height - ground - 20];
   const xOf = (i: number) => (width * (i + 0.5)) / 3;
   return (
     <>
@@ -83,15 +77,20 @@ function Picture({ width, height }: PictureProps<null>) {
                   width={0.8 * step}
                   height={2.8 * size}
                   hue={isSent ? hue : "gray"}
+                  isDashed={!isSent}
                 />
                 <Good index={shop} size={2.2 * size} isFaded={!isSent} />
-                <Mark kind={isSent ? "check" : "cross"} x={0.3 * step} y={1.2 * size} size={size} />
               </At>
             );
           })}
         </At>
       ))}
-      <Emblem name="collision" x={left + sent * step} y={track - 3} size={2.4 * size + 6} />
+      <path
+        d={`M${left + sent * step} ${2 * size} V${track}`}
+        strokeWidth={4}
+        style={{ stroke: color("bad") }}
+      />
+      <Emblem name="collision" x={left + sent * step} y={track} size={2.4 * size + 6} />
       {statesAfterSending(sent).map((state, i) => (
         <PosedShop
           key={i}
@@ -104,30 +103,15 @@ function Picture({ width, height }: PictureProps<null>) {
         />
       ))}
       <Crown x={xOf(0) - 0.36 * shopWidth} y={ground - shopHeight - 4} size={2 * size} />
-      {RULES.map(({ finds, action, hue }, i) => {
-        const fits = i === ruleAt(sent);
-        return (
-          <At key={finds} x={xOf(i)} y={ground + 13}>
-            <Panel
-              x={-cardWidth / 2}
-              y={0}
-              width={cardWidth}
-              height={cardHeight}
-              hue={fits ? hue : "gray"}
-            />
-            <Text y={0.26 * cardHeight} text={`${i + 1}. ${finds}`} size={size} />
-            <Chip
-              y={0.72 * cardHeight}
-              text={action}
-              hue={fits ? hue : "gray"}
-              look={fits ? "solid" : "open"}
-              size={size}
-            />
-            {fits && <Crown x={12 - cardWidth / 2} y={0} size={1.6 * size} />}
-            {used.includes(i) && <Mark kind="check" x={cardWidth / 2 - 8} y={0} size={size + 5} />}
-          </At>
-        );
-      })}
+      <At x={6} y={ground + 8}>
+        <Rulebook
+          width={width - 12}
+          height={height - ground - 14}
+          size={size}
+          active={ruleAt(sent)}
+          used={used}
+        />
+      </At>
       <Thumb dial={dial} setting="crash" at={(n) => [left + n * step, track + size + 15]} />
     </>
   );

@@ -1,4 +1,4 @@
-import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
+import type { Shop, Street } from "../../../../protocols/two-phase-commit/street.ts";
 import type { Traveler } from "../../kit/index.ts";
 
 /** Returns whether no running shop can decide until a crashed node restarts. */
@@ -29,4 +29,15 @@ export function isCommitHidden({ shops, isDown, isLab, hasPreCommit }: Street): 
     informed.length > 0 &&
     informed.every((shop) => shop.isDown)
   );
+}
+
+/** Returns whether a shop has taken over under the majority rule, but can't reach a majority. */
+export function isOutnumbered(
+  { id, isBackup, isDown, lock }: Shop,
+  { shops, needsMajority, isLab }: Street,
+  isCut: (a: string, b: string) => boolean,
+): boolean {
+  if (isLab || !needsMajority || !isBackup || isDown || lock === null) return false;
+  const side = shops.filter((peer) => peer.id === id || (!peer.isDown && !isCut(id, peer.id)));
+  return 2 * side.length <= shops.length;
 }
