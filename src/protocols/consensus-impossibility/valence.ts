@@ -111,6 +111,6 @@ export const scorecard = figureMetric("scorecard", (world): Illustration<Goals> 
 export const relay = figureMetric("relay", (world): Illustration<Cast> => ({
   type: "illustration",
   name: "consensus-impossibility/relay",
-  title: "One crash takes two rounds",
+  title: "Can one crash split them up?",
   facts: { ids: peers.names(world).slice(0, SHOWN) },
 }));

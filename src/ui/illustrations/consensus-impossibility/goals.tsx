@@ -5,9 +5,11 @@ import {
   Chip,
   ExampleTag,
   Explained,
+  Mark,
   Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -67,7 +69,7 @@ function Picture({ facts, width, height }: PictureProps<Goals>) {
   const row = (height - 32) / 3;
   return (
     <g>
-      <ExampleTag x={0.69 * width} y={14} size={13} />
+      <ExampleTag x={0.69 * width} y={16} size={13} />
       {GOALS.map((goal, i) => {
         const kept = facts.isScorecard ? KEPT[goal.name] : undefined;
         const violated = facts.isScorecard ? "Liveness: violated" : "violated";
@@ -86,24 +88,27 @@ function Picture({ facts, width, height }: PictureProps<Goals>) {
             <rect
               x={0.385 * width}
               y={4 - row / 2}
-              width={0.61 * width}
+              width={0.605 * width}
               height={row - 8}
               rx={12}
-              style={{ fill: SCENERY.sky }}
+              style={{ fill: facts.isScorecard ? tint(kept ? "good" : "bad") : SCENERY.sky }}
             />
             {kept ? (
-              <Text x={0.69 * width} y={8} text={kept} size={1.1 * size} weight={500} />
+              <>
+                <Mark kind="check" x={0.69 * width} y={size < 18 ? 2 : -4} size={50 * scale} />
+                <Text x={0.69 * width} y={0.3 * row} text={kept} size={size} weight={500} />
+              </>
             ) : (
               <At x={0.69 * width} y={facts.isScorecard ? 14 : 4} scale={scale}>
                 <Violation ids={facts.ids} goal={goal} />
               </At>
             )}
             <Chip
-              x={width - 10}
+              x={width - 14}
               y={22 - row / 2}
               anchor="end"
               text={kept ? "Safety: holds" : violated}
-              hue={kept ? "gray" : "bad"}
+              hue={kept ? "good" : "bad"}
               look={facts.isScorecard ? "solid" : "soft"}
               size={facts.isScorecard ? Math.min(size, 16) : 13}
             />

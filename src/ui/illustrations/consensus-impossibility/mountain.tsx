@@ -39,15 +39,16 @@ import {
 } from "./parts/remarks.ts";
 import { SNOW, Snowman } from "./parts/Snowman.tsx";
 import { Deliveries, Texts } from "./parts/Texts.tsx";
+import { SNOWY, weatherOn } from "./parts/weather.ts";
 
 /** From this round on, a hiker who hasn't decided looks worried. */
 const LONG = 4;
-/** The snow starts after the first of these rounds, and it has buried the hikers by the second. */
-const [SNOWY, BURIED] = [10, 70];
+/** By this round, the snow has buried the hikers. */
+const BURIED = 70;
 /** The sign for each way that a trip can end. */
 const ENDINGS = {
   rescued: { text: "Agreed and rescued!", forChild: "Together!", hue: "good" },
-  lucky: { text: "Lucky this time", forChild: "Together!", hue: "blue" },
+  lucky: { text: "Rescued, this time", forChild: "Together!", hue: "blue" },
   coins: { text: "The coins match: rescued!", forChild: "Together!", hue: "good" },
   partial: { text: "Every working phone agreed", forChild: "The others met up!", hue: "blue" },
   split: { text: "Split up: no rescue", forChild: "Split up!", hue: "bad" },
@@ -79,13 +80,15 @@ function Landscape({
   const signpost = height > 300 && signpostOf(layout, width, facts);
   const hasSignpost = signpost && fallback !== null && facts.blizzard?.wait === undefined;
   const pick = fallback === "coin" ? "coin flip" : nameOf(fallback);
+  // The weather would give away what the other hikers have decided.
+  const weather = deciding === null ? weatherOn(facts, time) : "calm";
   const flakes =
     decisions.length > 0
       ? 0
       : Math.min(90, 2 * Math.max(...hikers.map(({ round }) => round - SNOWY)));
   return (
     <g>
-      <Backdrop {...{ width, height, horizon }} />
+      <Backdrop {...{ width, height, horizon, weather }} />
       {facts.blizzard && <Blizzard {...facts.blizzard} {...{ time, width, height, horizon }} />}
       {Array.from({ length: Math.max(0, flakes) }, (_, i) => {
         const cy = 8 + ((i * i * 0.137) % 1) * (height - 16);
@@ -143,7 +146,11 @@ function Landscape({
                 <Emblem name="helicopter" size={70} />
               </At>
             </At>
-            <Text y={18} text={nameOf(bit)} hue={hueFor(bit)} size={props < 1 ? 13 : 16} />
+            {weather === "stormy" ? (
+              <Chip y={15} text={nameOf(bit)} hue={hueFor(bit)} size={13} />
+            ) : (
+              <Text y={18} text={nameOf(bit)} hue={hueFor(bit)} size={props < 1 ? 13 : 16} />
+            )}
             {arrivals.length > 0 && hasGoneWrong(facts) && (
               <Mark kind="alert" y={-92 * props} size={30} />
             )}
@@ -196,7 +203,7 @@ function Footprints({ from, to, hue, obstacles, clearance }: FootprintsProps) {
           rx={5}
           ry={2.6}
           transform={`translate(${x} ${y}) rotate(${angle})`}
-          style={{ fill: tint(hue, 0.5) }}
+          style={{ fill: tint(hue, 0.85) }}
         />
       )
     );
@@ -437,7 +444,8 @@ function Picture(given: PictureProps<Mountain>) {
                   nodeOf(id)?.status === "up" && (
                     <At x={i === 0 ? 102 : 0} y={i === 0 ? -56 : -84}>
                       <Count hiker={hiker} grows={i === 0 ? 1 : -1} />
-                      {awaited && (
+                      {/* The scheduler’s grip already shows whose text is missing. */}
+                      {awaited && !facts.isHostile && (
                         <Chip
                           y={i === 0 ? 28 : -27}
                           text={`Waiting for ${awaited}`}

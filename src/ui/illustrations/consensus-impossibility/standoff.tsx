@@ -6,6 +6,7 @@ import {
   color,
   Envelope,
   Handle,
+  Panel,
   Person,
   Text,
   Timer,
@@ -16,6 +17,7 @@ import {
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { describeFate, Fate, FATE_LAYOUTS } from "./parts/Fate.tsx";
 import { Imp } from "./parts/Places.tsx";
+import { weatherAfter } from "./parts/weather.ts";
 
 /** The time that fills the picture, unless one of the two is longer, in ms. */
 const LONG_WAIT = 450;
@@ -47,7 +49,13 @@ function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
   ] as const;
   return (
     <g>
-      <Backdrop width={width} height={height} horizon={0.42 * height} />
+      <Backdrop
+        width={width}
+        height={height}
+        horizon={0.42 * height}
+        weather={outcome ? weatherAfter(outcome) : "calm"}
+      />
+      {outcome && <Panel x={3} y={3} width={right - 6} height={bottom - 6} />}
       <Person
         id="n2"
         x={LEFT / 2}

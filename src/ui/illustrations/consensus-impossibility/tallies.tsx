@@ -1,9 +1,10 @@
 /** This drawing shows the votes of the latest rounds in a strip, next to how the trip turns out. */
 import type { Tallies } from "../../../protocols/consensus-impossibility/close-ups.ts";
-import { At, Head, Panel, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import { At, Head, Panel, Text, tint, type Drawing, type PictureProps } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { describeFate, Fate, FATE_LAYOUTS } from "./parts/Fate.tsx";
 import { Coin, Imp, Token } from "./parts/Places.tsx";
+import { weatherAfter } from "./parts/weather.ts";
 
 const COLUMNS = 3;
 
@@ -17,7 +18,12 @@ function Picture({ facts: { rounds, outcome }, width, height }: PictureProps<Tal
   const yOf = (i: number) => top + (i + 1.4) * row;
   return (
     <>
-      <Backdrop width={width} height={height} horizon={0.42 * height} />
+      <Backdrop
+        width={width}
+        height={height}
+        horizon={0.42 * height}
+        weather={weatherAfter(outcome)}
+      />
       <At x={left / 2} y={bottom / 2} scale={isWide ? 1.3 : 0.85}>
         <Imp isBeaten={outcome.decision !== null} />
       </At>
@@ -27,6 +33,16 @@ function Picture({ facts: { rounds, outcome }, width, height }: PictureProps<Tal
       ))}
       {rounds.map(({ round, votes, flipped }, column) => (
         <g key={column}>
+          {outcome.decision !== null && round === outcome.round && (
+            <rect
+              x={xOf(column) - span / 2 + 4}
+              y={top + 3}
+              width={span - 8}
+              height={bottom - 2 * top - 6}
+              rx={8}
+              style={{ fill: tint("good", 0.3) }}
+            />
+          )}
           <Text x={xOf(column)} y={top + row / 2} text={`Round ${round}`} size={isWide ? 16 : 13} />
           {outcome.hikers.map((id, i) => (
             <At key={id} x={xOf(column)} y={yOf(i)}>

@@ -5,11 +5,11 @@ import { hueFor, nameOf } from "./Places.tsx";
 
 /** Explains a hiker's new vote, or names a text that missed the previous count. */
 function noteOf({ step, value, reason, straggler }: Hiker, isForChild: boolean): string | null {
-  const late = `${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`;
-  if (step !== "voting" || reason === null) return straggler && late;
-  if (reason === "proposal") return `Heard that\n${nameOf(value)} won,\nso follows`;
-  const fallback = isForChild ? "so uses the sign" : "so falls back";
-  return `${straggler ? late : "Heard no winner"},\n${fallback}`;
+  if (step !== "voting" || reason === null)
+    return straggler && `${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`;
+  if (reason === "proposal")
+    return isForChild ? `Heard that\n${nameOf(value)} won` : "Follows the\nproposal";
+  return isForChild ? "Uses\nthe sign" : `Falls back\nto ${nameOf(value)}`;
 }
 
 /**
@@ -18,7 +18,7 @@ function noteOf({ step, value, reason, straggler }: Hiker, isForChild: boolean):
  */
 export function Count({ hiker, grows }: { readonly hiker: Hiker; readonly grows: 1 | -1 }) {
   const { isForChild } = useEnvironment();
-  const { step, heard, straggler } = hiker;
+  const { step, heard } = hiker;
   const values = Object.values(heard);
   const note = values.length < 2 && noteOf(hiker, isForChild);
   if (note)
@@ -26,7 +26,7 @@ export function Count({ hiker, grows }: { readonly hiker: Hiker; readonly grows:
       <Chip
         y={grows * 7 * (note.split("\n").length - 1)}
         text={note}
-        hue={straggler ? "orange" : hueFor(hiker.value)}
+        hue={step === "voting" && hiker.reason !== null ? hueFor(hiker.value) : "orange"}
         size={13}
       />
     );

@@ -3,9 +3,7 @@ import type { Inboxes } from "../../../../protocols/consensus-impossibility/moun
 import { along, Arrow, At, Clickable, Emblem, SURFACE, useEnvironment } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 import { hueFor, Token } from "./Places.tsx";
-
-/** A link that takes longer than this many µs has been delayed. The shortest delayed link in final-challenge.md takes 200 ms. */
-const SLOW = 150_000;
+import { isDelayed } from "./remarks.ts";
 
 export function Delays({ hikers, links, layout }: Inboxes & { readonly layout: Layout }) {
   const { actionOn, nameOf } = useEnvironment();
@@ -21,7 +19,7 @@ export function Delays({ hikers, links, layout }: Inboxes & { readonly layout: L
     const [from, to] = [layout.hikers[indexOf(link.from)]!, layout.hikers[indexOf(link.to)]!];
     const { value } = hikers[indexOf(link.from)]!;
     const [x, y] = along(from, to, from[1] > to[1] ? 0.5 : from[1] < to[1] ? 0.62 : 0.37, bend);
-    const isSlow = link.delay > SLOW;
+    const isSlow = isDelayed(links, link.from, link.to);
     const area = { x: -half, y: -half, width: 2 * half, height: 2 * half };
     return (
       <g key={link.from + link.to}>

@@ -3,9 +3,7 @@ import type { Outcome } from "../../../../protocols/consensus-impossibility/clos
 import { At, Chip, Emblem, Person, useEnvironment } from "../../kit/index.ts";
 import { Bridge, Cabin, nameOf, Tent } from "./Places.tsx";
 import { Snowman } from "./Snowman.tsx";
-
-/** From this round on, the hikers who haven't decided are snowmen. */
-const BURIED = 6;
+import { weatherAfter } from "./weather.ts";
 
 /** `free` is the size of the top left corner that's left for the rest of the picture. */
 export const FATE_LAYOUTS = {
@@ -19,17 +17,12 @@ export function describeFate({ round, decision }: Outcome): string {
     : `The hikers decided on ${nameOf(decision)}.`;
 }
 
-export function Fate({
-  outcome: { hikers, round, decision },
-  isWide,
-}: {
-  readonly outcome: Outcome;
-  readonly isWide: boolean;
-}) {
+export function Fate({ outcome, isWide }: { readonly outcome: Outcome; readonly isWide: boolean }) {
+  const { hikers, round, decision } = outcome;
   const { isForChild } = useEnvironment();
   const { hikers: group, person, place, chip } = FATE_LAYOUTS[isWide ? "wide" : "narrow"];
   const isDecided = decision !== null;
-  const isBuried = !isDecided && round >= BURIED;
+  const isBuried = weatherAfter(outcome) === "stormy";
   const gap = isWide ? " " : "\n";
   return (
     <>

@@ -74,14 +74,13 @@ export function Coin({ value, size }: { readonly value: 0 | 1; readonly size: nu
     >
       <circle cx={2} cy={1} r={12} style={{ fill: color("warning") }} />
       <circle r={12} />
-      <circle r={10.2} strokeWidth={0.6} strokeDasharray="1 1.4" />
+      <circle r={9} style={{ fill: shade(hueFor(value)) }} />
       <path
         d={ICONS[value]}
-        transform="scale(0.85)"
+        transform="scale(0.72)"
         strokeWidth={2.2}
-        style={{ fill: "none", stroke: `color-mix(in srgb, ${color(hueFor(value))} 60%, black)` }}
+        style={{ fill: "none", stroke: SURFACE }}
       />
-      <path d="M-9 -14 l-2 -3 M0 -15.5 v-3.5 M9 -14 l2 -3" strokeWidth={1.4} />
     </g>
   );
 }

@@ -12,6 +12,7 @@ import {
 } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 import { hueFor, nameOf, Token, valueOf } from "./Places.tsx";
+import { isDelayed } from "./remarks.ts";
 
 /** Returns the curve between two hikers, and a text's place on it. In a strip, the long route arcs over the middle hiker. */
 function routeOf(from: Point, to: Point, progress: number, { phones, person, row }: Layout) {
@@ -59,9 +60,11 @@ export function Texts({
     if (!layout.hikers.includes(to) && facts.decisions.length < 2) return [];
     if (facts.decisions.length > 0 && nodeOf(message.to)?.status === "paused") return [];
     const type = message.label.startsWith("vote") ? "Vote" : "Proposal";
-    const isHeld = facts.delayed.some(
-      (one) => one.from === message.from && one.to === message.to && one.type === type,
-    );
+    const isHeld =
+      isDelayed(facts.links, message.from, message.to) ||
+      facts.delayed.some(
+        (one) => one.from === message.from && one.to === message.to && one.type === type,
+      );
     // A coin has the stage to itself for a moment.
     const hasFlipped = facts.hikers.some((one) => one.id === message.from && one.hasFlipped);
     if (hasFlipped && type === "Vote" && !isHeld && message.progress < 0.4) return [];

@@ -42,19 +42,19 @@ export function awaitedBy({ step, heard }: Hiker, { hikers }: Mountain): string 
   return isCounting && missing.length === 1 ? missing[0]!.id : undefined;
 }
 
-/** Returns the round and what the hikers do in its current step, in full or for a phone. */
+/** A link that takes longer than this many µs has been delayed. The shortest delayed link in final-challenge.md takes 200 ms. */
+const SLOW = 150_000;
+
+/** Tells whether the learner's plan delays the texts from one hiker to another. */
+export const isDelayed = (links: Mountain["links"], from: string, to: string): boolean =>
+  links?.some((link) => link.from === from && link.to === to && link.delay > SLOW) ?? false;
+
+/** Returns the round and what the hikers do in its current step. A narrow picture also says who is missing. */
 export function stageOf(running: readonly Hiker[], facts: Mountain, isWide: boolean): string {
   const round = Math.max(...running.map((one) => one.round));
   const isVoting = running.some((one) => one.round === round && one.step === "voting");
-  if (isVoting && doCoinsMatch(facts))
-    return isWide
-      ? `Round ${round}, step 1\nAll three coins match!`
-      : `Round ${round}: the coins match!`;
-  if (isWide) {
-    const vote = round > 1 ? "No decision, so vote again" : "Vote for a place";
-    return `Round ${round}, step ${isVoting ? 1 : 2}\n${isVoting ? vote : "Propose the winner you saw"}`;
-  }
+  if (isVoting && doCoinsMatch(facts)) return `Round ${round}: the coins match!`;
   const awaited = new Set(running.flatMap((one) => awaitedBy(one, facts) ?? []));
-  if (awaited.size === 1) return `Round ${round}: waiting for ${[...awaited].join()}`;
-  return `Round ${round}: ${isVoting ? (round > 1 ? "vote again" : "vote") : "propose the winner"}`;
+  if (!isWide && awaited.size === 1) return `Round ${round}: waiting for ${[...awaited].join()}`;
+  return `Round ${round}: ${isVoting ? (round > 1 ? "vote again" : "vote") : "propose"}`;
 }
