@@ -55,12 +55,36 @@ test("the picture knows whether spares count", () => {
   expect(figure("store", "2-overlap", 1)).toHaveProperty("facts.isSloppy", false);
 });
 
-test("the holiday rush’s picture has the round trip from the first replica to each of the others", () => {
-  const script = "set n 3; set workload off; latency n1-n2 50ms; latency n1-n3 150ms";
-  expect(figureOf(play(scenario, script, 1), "distant-store")).toHaveProperty("facts.trips", [
-    { id: "n2", time: 100_000 },
-    { id: "n3", time: 300_000 },
-  ]);
+test("the holiday rush’s picture has the round trips from the first replica to a client and to the other replicas", () => {
+  const script =
+    "set n 3; set workload off; latency all 20ms; latency n1-n2 50ms; latency n1-n3 150ms";
+  expect(figureOf(play(scenario, script, 1), "distant-store")).toHaveProperty("facts.trips", {
+    client: 40_000,
+    replicas: [
+      { id: "n2", time: 100_000 },
+      { id: "n3", time: 300_000 },
+    ],
+  });
+});
+
+test("in the lab, each read of the city is an order that is fresh, stale, or failed", () => {
+  const script = [
+    "set workload off; set r 1; latency all 20ms; at 100ms client c1 write x Rome via n1",
+    "at 500ms cut n1-n3; at 600ms client c1 write x Oslo via n1",
+    "at 800ms client c2 read x via n3; at 1s client c2 read x via n1; at 1.2s client c2 read y via n3",
+    "at 1.4s crash n3; at 1.5s client c3 read x via n3",
+  ].join("; ");
+  expect(figureOf(play(scenario, script, 5), "lab-store")).toMatchObject({
+    facts: {
+      lab: {
+        orders: [
+          { city: "Rome", outcome: "stale" },
+          { city: "Oslo", outcome: "fresh" },
+          { city: null, outcome: "failed" },
+        ],
+      },
+    },
+  });
 });
 
 test("Alice still lives in Oslo after a rival write erases it", () => {

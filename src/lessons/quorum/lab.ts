@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "The animals keep notes with two addresses: a home city and an office. You tell a few animals when you move, and your friends ask a few.",
     student:
-      "Each key is stored on N nodes (3 by default). A write waits for W of them (2 by default), and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N.",
+      "Each key is stored on N nodes (3 by default). A write waits for W of them (2 by default), and a read waits for R. Strict [quorums overlap](term:quorum-intersection) if R + W > N. The picture follows one key, the city.",
     expert:
       "A leaderless, Dynamo-style store with last-write-wins timestamps. Any of a key’s N replicas can coordinate a request, and strict [quorums intersect](term:quorum-intersection) if R + W > N.",
   },

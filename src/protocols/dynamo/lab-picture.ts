@@ -8,7 +8,7 @@ import {
   type NodeId,
 } from "#sdk";
 import type { DynamoMessage } from "./messages.ts";
-import { copyIn, type Round, type Store } from "./pictures.ts";
+import { copyIn, type Order, type Round, type Store } from "./pictures.ts";
 import { homeIn, REPLICA } from "./selectors.ts";
 import { quorumsOf, STRICT_QUORUM, type DynamoContext } from "./state.ts";
 import type { Done, logEvents } from "./text.ts";
@@ -17,12 +17,14 @@ const replicas = nodeSelectors<DynamoContext>(REPLICA);
 
 const MAX_SERVERS = 5;
 const MAX_REQUESTS = 3;
+const MAX_ORDERS = 4;
 
 interface Latest {
   /** The last write of x that reached its quorum. */
   readonly write: Round | null;
   /** The latest requests for x, apart from those that had already ended by then. */
   readonly since: readonly Round[];
+  readonly orders: readonly Order[];
 }
 
 /** Applies a change to the client's latest request, if it's still open and passes the test. */
@@ -37,6 +39,7 @@ function amend(
   const next = { ...round, ...change(round) };
   if (next.isWrite && next.stage === "done")
     return {
+      ...latest,
       write: next,
       since: latest.since.filter((one) => one !== round && one.stage === "open"),
     };
@@ -70,7 +73,7 @@ const end =
 
 export const labPicture = defineChecks<typeof logEvents, DynamoMessage>().defineMetric<Latest>({
   id: "lab-store",
-  start: () => ({ write: null, since: [] }),
+  start: () => ({ write: null, since: [], orders: [] }),
   on: {
     send: {
       ClientRequest(latest, { op, operation: { f, key, value } }, { node, peer }, { settings }) {
@@ -95,14 +98,30 @@ export const labPicture = defineChecks<typeof logEvents, DynamoMessage>().define
       "read-failed": end("failed"),
       "write-failed": end("failed"),
     },
-    // A request that is still open when its client gives up never got a coordinator's answer.
-    return: (latest, { node, data: { op } }) =>
-      amend(
+    return(latest, { node, time, data: { op, operation, outcome, value } }) {
+      // A request that is still open when its client gives up never got a coordinator's answer.
+      const next = amend(
         latest,
         node,
         (round) => round.op === op,
         () => ({ stage: "failed" }),
-      ),
+      );
+      if (operation.key !== "x" || operation.f !== "read") return next;
+      const order: Order = {
+        client: node,
+        at: time,
+        city: outcome === "ok" && (value ?? null) !== null ? formatValue(value) : null,
+        outcome: outcome === "ok" ? "fresh" : "failed",
+      };
+      return { ...next, orders: [...next.orders, order].slice(-MAX_ORDERS) };
+    },
+    // The staleness checker remarks on a read at the moment that it returns.
+    remark(latest, { node, time, data: { word } }) {
+      const order = latest.orders.at(-1);
+      return word === "stale" && order?.client === node && order.at === time
+        ? { ...latest, orders: latest.orders.with(-1, { ...order, outcome: "stale" }) }
+        : latest;
+    },
   },
   // A coordinator joins its own quorum without a message.
   step(latest, { node }) {
@@ -112,7 +131,7 @@ export const labPicture = defineChecks<typeof logEvents, DynamoMessage>().define
       : latest;
   },
   read: () => [],
-  figure({ write, since }, world): Illustration<Store> | null {
+  figure({ write, since, orders }, world): Illustration<Store> | null {
     const ids = replicas.names(world);
     if (ids.length > MAX_SERVERS) return null;
     const home = homeIn(world, "x");
@@ -127,7 +146,7 @@ export const labPicture = defineChecks<typeof logEvents, DynamoMessage>().define
         rounds: write ? [write, ...since] : since,
         home: write?.city ?? "",
         sizes: { n, r, w },
-        lab: { isSloppy: !ruleOn(world.settings, STRICT_QUORUM) },
+        lab: { isSloppy: !ruleOn(world.settings, STRICT_QUORUM), orders },
       },
     };
   },

@@ -53,6 +53,23 @@ export interface Copy {
   readonly owes: readonly NodeId[];
 }
 
+/** The round trips that a request takes when the first replica coordinates it. */
+export interface Trips {
+  /** The round trip between a client and the first replica. */
+  readonly client: Micros;
+  /** The round trip from the first replica to each of the others. */
+  readonly replicas: readonly { readonly id: NodeId; readonly time: Micros }[];
+}
+
+/** A finished read of x in the lab, which stands for an order. */
+export interface Order {
+  readonly client: NodeId;
+  readonly at: Micros;
+  /** The city that the read returned, if any. */
+  readonly city: string | null;
+  readonly outcome: "fresh" | "stale" | "failed";
+}
+
 export interface Store {
   readonly clients: readonly NodeId[];
   readonly copies: readonly Copy[];
@@ -67,10 +84,10 @@ export interface Store {
   readonly isPlain?: boolean;
   /** Set when Bob's write competes with Alice's, so that the picture compares the two write quorums. */
   readonly isRace?: boolean;
-  /** The round trip from the first replica to each of the others, if the learner plans around them. */
-  readonly trips?: readonly { readonly id: NodeId; readonly time: Micros }[];
-  /** Set in the lab, whose picture has every server and no street. */
-  readonly lab?: { readonly isSloppy: boolean };
+  /** Set when the learner plans around the round trips, so that the picture shows waits instead of the overlap. */
+  readonly trips?: Trips;
+  /** Set in the lab, whose picture has every server and the latest orders. */
+  readonly lab?: { readonly isSloppy: boolean; readonly orders: readonly Order[] };
 }
 
 type Rounds = readonly Round[];
@@ -216,11 +233,16 @@ const distantStore: typeof store = {
   figure(rounds, world): Illustration<Store> {
     const picture = storeWith("c1", "c2")(rounds, world);
     const [first, ...others] = homeIn(world, "x");
-    const trips = others.map((id) => ({
-      id,
-      time: meanDelay(world, first!, id) + meanDelay(world, id, first!),
-    }));
-    return { ...picture, facts: { ...picture.facts, trips } };
+    const tripTo = (id: NodeId) => meanDelay(world, first!, id) + meanDelay(world, id, first!);
+    const trips = {
+      client: tripTo("c1"),
+      replicas: others.map((id) => ({ id, time: tripTo(id) })),
+    };
+    return {
+      ...picture,
+      title: "How long does each request take?",
+      facts: { ...picture.facts, trips },
+    };
   },
 };
 

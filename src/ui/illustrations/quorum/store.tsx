@@ -19,6 +19,7 @@ import {
 import { Postcard } from "./parts/City.tsx";
 import { Clients } from "./parts/Clients.tsx";
 import { Clock } from "./parts/Clock.tsx";
+import { Deliveries } from "./parts/Deliveries.tsx";
 import { layOut, type Layout } from "./parts/layout.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { Pairs } from "./parts/Pairs.tsx";
@@ -211,7 +212,7 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
   const hasTwoWrites =
     !layout.isLab && rounds.length === 2 && rounds.every(({ isWrite }) => isWrite);
   const isQuiet = facts.isPlain || (hasTwoWrites && !facts.isRace);
-  const { shared, verdict } = compare(isQuiet ? [] : compared, facts, layout);
+  const { shared, verdict } = compare(isQuiet || facts.trips ? [] : compared, facts, layout);
   const last = known.at(-1);
   const { n, r, w } = facts.sizes;
   // Bob has no part in the toy, so its scorecard takes his place.
@@ -221,17 +222,21 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
       {street !== null && (
         <At y={street}>
-          <Street
-            facts={facts}
-            width={width}
-            height={height - street}
-            isDeciding={deciding !== null}
-          />
+          {facts.lab ? (
+            <Deliveries orders={facts.lab.orders} width={width} height={height - street} />
+          ) : (
+            <Street
+              facts={facts}
+              width={width}
+              height={height - street}
+              isDeciding={deciding !== null}
+            />
+          )}
         </At>
       )}
       <Overlap shared={shared} rows={layout.isLab ? lastRead + 1 : rounds.length} layout={layout} />
       {/* The planned quorums are drawn as far apart as they can be. */}
-      {isPlanning && (
+      {isPlanning && !facts.trips && (
         <Overlap shared={layout.ids.slice(n - r, w).filter(isUp)} rows={2} layout={layout} />
       )}
       <Mail
@@ -262,7 +267,7 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           }
         />
       ))}
-      {isPlanning && <Trips facts={facts} layout={layout} />}
+      {isPlanning && <Trips layout={layout} />}
       <Quorums rounds={rounds} layout={layout} />
       <Edges rounds={rounds} layout={layout} planned={isPlanning ? facts.sizes : undefined} />
       {hasPairs && (
@@ -291,16 +296,14 @@ function Picture({ facts: all, width, height, messages, ...step }: PictureProps<
           isDeciding={deciding !== null}
         />
       )}
-      {layout.isLab && layout.person > 0 && (
+      {layout.isLab && street === null && layout.person > 0 && (
         <Text
           x={width / 2}
-          y={height - (isWide ? 16 : 13)}
+          y={height - 13}
           text={
-            isWide && facts.home && !isForChild
-              ? "The city’s last successful write, then its latest requests. The other key isn’t shown."
-              : isForChild
-                ? "These notes show the city, but not the office."
-                : "Only the city’s copies and requests are shown."
+            isForChild
+              ? "These notes show the city, but not the office."
+              : "Only the city’s copies and requests are shown."
           }
           hue="gray"
           size={13}

@@ -23,6 +23,7 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Landmark, Postcard, Outskirts } from "./parts/City.tsx";
 import { Countryside, ROAD } from "./parts/Countryside.tsx";
 import { readAfter, SHOPS } from "./parts/repairs.ts";
+import { runsOf } from "./parts/runs.ts";
 
 const VERDICTS = {
   stale: { text: "Too soon! A whole read quorum has Rome.", hue: "bad" },
@@ -166,17 +167,20 @@ function Picture({ width, height }: PictureProps<null>) {
           />
         </At>
       )}
+      {runsOf(reading?.quorum ?? []).map(([first, last]) => (
+        <rect
+          key={first}
+          x={xOf(first) - body / 2}
+          y={trayY - size - 1}
+          width={(last - first) * step + body}
+          height={2 * size + 2}
+          rx={9}
+          strokeWidth={2.2}
+          style={{ fill: tint("blue", 0.45), stroke: color("blue") }}
+        />
+      ))}
       {reading?.quorum.map((i) => (
         <At key={i} x={xOf(i)} y={trayY}>
-          <rect
-            x={-step / 2}
-            y={-size - 1}
-            width={step}
-            height={2 * size + 2}
-            rx={9}
-            strokeWidth={2.2}
-            style={{ fill: tint("blue", 0.45), stroke: color("blue") }}
-          />
           <Chip
             text={cityAt(i)}
             hue={hueOf(cityAt(i))}

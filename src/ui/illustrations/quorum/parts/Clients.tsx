@@ -36,7 +36,7 @@ export function Clients({ facts, layout, isDeciding }: ClientsProps) {
   /** Returns whether a client's bubble is about the key that the lab's picture leaves out. */
   const isOffTopic = (id: string): boolean => {
     const node = nodeOf(id);
-    return /\by\b/.test(
+    return /\b(y|office)\b/.test(
       (node?.waitingSince ? node.view.caption : node?.outcomes?.latest.text) ?? "",
     );
   };
@@ -79,7 +79,15 @@ export function Clients({ facts, layout, isDeciding }: ClientsProps) {
         <Person
           id={id}
           size={person}
-          mood={isDeciding || isHandoff ? "neutral" : id === "c1" ? moodOfAlice(facts) : undefined}
+          mood={
+            isDeciding
+              ? "neutral"
+              : id === "c1"
+                ? moodOfAlice(facts)
+                : isHandoff
+                  ? "neutral"
+                  : undefined
+          }
         />
       )}
       <Chip y={person / 2 + (isTight ? 5 : 8)} text={id} size={13} />

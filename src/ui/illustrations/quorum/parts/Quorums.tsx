@@ -16,6 +16,8 @@ import {
 } from "../../kit/index.ts";
 import { Postcard } from "./City.tsx";
 import type { Layout } from "./layout.ts";
+import { runsOf } from "./runs.ts";
+import { waitFor } from "./waits.ts";
 
 interface QuorumsProps {
   readonly rounds: readonly Round[];
@@ -97,16 +99,8 @@ export function Overlap({ shared, rows, layout }: OverlapProps) {
   ));
 }
 
-/** Splits a list of columns into runs of neighbors, each with its first and last column. */
-function runsOf(columns: readonly number[]): (readonly [number, number])[] {
-  return columns
-    .filter((column) => !columns.includes(column - 1))
-    .map((first) => {
-      let last = first;
-      while (columns.includes(last + 1)) last++;
-      return [first, last];
-    });
-}
+/** Returns a value's hue. An empty copy is gray, so that it doesn't pass for a city. */
+const hueOfValue = (value: string): Hue => (value === "nothing" ? "gray" : hueOf(value));
 
 function Label({
   isWrite,
@@ -136,7 +130,7 @@ interface TrayProps {
 }
 
 function Tray({ round, layout, isPast }: TrayProps) {
-  const { ids, left, right, step, row, body, isWide, xOf, columnOf } = layout;
+  const { ids, left, right, step, row, body, isWide, trips, xOf, columnOf } = layout;
   const { client, isWrite, need, heard, stamps, kept, stage, city } = round;
   const { isForChild } = useEnvironment();
   const stamped = (one: string): string =>
@@ -209,7 +203,7 @@ function Tray({ round, layout, isPast }: TrayProps) {
           ) : body > 80 ? (
             <Chip
               text={stamped(heard[id]!)}
-              hue={hueOf(heard[id]!)}
+              hue={hueOfValue(heard[id]!)}
               look={stage === "done" && heard[id] !== city ? "gone" : "solid"}
               size={13}
             />
@@ -223,7 +217,9 @@ function Tray({ round, layout, isPast }: TrayProps) {
           x={right + 42}
           size={14}
           {...(stage === "done"
-            ? { text: city, hue: hueOf(city), look: "solid" }
+            ? trips
+              ? { text: waitFor(trips, need).total, hue: "warning" }
+              : { text: city, hue: hueOfValue(city), look: "solid" }
             : { text: `${members.length} of ${need}`, hue: stage === "open" ? "gray" : "bad" })}
         />
       )}
@@ -246,7 +242,7 @@ export function Quorums({ rounds, layout }: QuorumsProps) {
 
 /**
  * Outlines the size of each quorum, with a handle on its edge, while the learner can change it. The write's quorum grows
- * from the first replica and the read's from the last, because those are their coordinators.
+ * from its coordinator, the first replica. The read's grows from the last, unless the first coordinates every request.
  */
 export function Edges({
   rounds,
@@ -254,7 +250,7 @@ export function Edges({
   planned,
 }: QuorumsProps & { readonly planned: Store["sizes"] | undefined }) {
   const { dialFor } = useEnvironment();
-  const { left, right, step, body, trays, row } = layout;
+  const { left, right, step, body, trays, row, trips, isWide } = layout;
   // A spare's column would be counted as a replica.
   if (layout.isLab || layout.columnOf(layout.ids.at(-1)!) >= layout.ids.length) return null;
   return [true, false].map((isWrite, i) => {
@@ -265,15 +261,16 @@ export function Edges({
       return null;
     const hue = isWrite ? "orange" : "blue";
     const inset = (step - body) / 2 + 3;
+    const isFromLeft = isWrite || trips !== undefined;
     const edgeOf = (size: number) =>
-      isWrite ? left + size * step - inset : right - size * step + inset;
+      isFromLeft ? left + size * step - inset : right - size * step + inset;
     return (
       <At key={setting} y={trays + (i + 0.5) * row}>
         {!rounds[i] && <Label {...{ isWrite, need, hue, layout }} />}
         {/* The first replicas to respond make the quorum, and they may not be the outlined ones. */}
         {(planned || rounds[i]?.stage !== "done") && (
           <rect
-            x={isWrite ? left + inset : edgeOf(need)}
+            x={isFromLeft ? left + inset : edgeOf(need)}
             y={2 - row / 2}
             width={need * step - 2 * inset}
             height={row - 4}
@@ -283,9 +280,16 @@ export function Edges({
             style={{ fill: planned ? tint(hue, 0.25) : "none", stroke: color(hue) }}
           />
         )}
+        {planned && trips && (
+          <Text
+            x={!isWide && need === 1 ? left + step + 40 : left + (need * step) / 2 - 4}
+            text={waitFor(trips, need)[isWide || need > 2 ? "sum" : "total"]}
+            size={isWide ? 15 : 13}
+          />
+        )}
         <Handle
           setting={setting}
-          at={(size) => [Math.min(layout.width - 14, edgeOf(size) + (isWrite ? 6 : -6)), 0]}
+          at={(size) => [Math.min(layout.width - 14, edgeOf(size) + (isFromLeft ? 6 : -6)), 0]}
           isBare
         />
       </At>

@@ -24,16 +24,16 @@ const FULL = {
 };
 /** On a phone, Carol stands right above the replicas, so their links have to pass under her name. */
 const ARCHES_UNDER_CAROL = [13, 26];
-/** The lab has a note where the street would be. */
+/** On a phone, the lab has a note where the street would be. */
 const LAB = {
   wide: {
     person: 66,
-    top: 170,
+    top: 162,
     tall: 112,
-    row: 32,
-    rows: 4,
-    street: null,
-    arches: [19, 48, 62, 76],
+    row: 29,
+    rows: 3,
+    street: 372,
+    arches: [19, 48, 60, 70],
   },
   narrow: {
     person: 44,
@@ -57,7 +57,7 @@ const STACKED = {
 };
 
 export function layOut(
-  { clients, copies, lab }: Store,
+  { clients, copies, lab, trips }: Store,
   width: number,
   height: number,
   isRolePlay: boolean,
@@ -80,6 +80,7 @@ export function layOut(
   return {
     ...parts,
     ...{ width, height, isWide, left, right, step, columnOf, isLab: lab !== undefined },
+    trips,
     /** The replicas that a coordinator asks first. */
     ids: copies.flatMap(({ id, isStandIn }) => (isStandIn ? [] : id)),
     top: parts.top - lift,
