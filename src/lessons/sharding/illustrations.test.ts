@@ -31,6 +31,8 @@ test.each([
   ["first-storm", "hot-range", 45],
   ["busy-week", "hot-range", 38],
   ["busy-week", "salted", 40],
+  ["on-tv", "hot-key", 50],
+  ["on-tv", "salted", 50],
   ["busy-week", "even", undefined],
 ])("in %s, the limit for %s traffic is %s", (id, traffic, limit) => {
   const run = play(scenario, `set workload off; set traffic ${traffic}`, 2.11);

@@ -199,6 +199,7 @@ export const limitedCrowds = [
   limitedCrowd("two-moves", { "hot-range": 35 }),
   limitedCrowd("first-storm", { "hot-range": 45 }),
   limitedCrowd("busy-week", { "hot-range": 38, salted: 40 }),
+  limitedCrowd("on-tv", { "hot-key": 50, salted: 50 }),
 ];
 /** Shows only the counters and their crowds, for the lesson's first comparison. */
 export const rush = {

@@ -72,9 +72,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
         const isOverLimit = percent > (facts.limit ?? Infinity);
         const isSwamped = !isPlanning && (isOverLimit || percent >= SWAMPED);
         const load = isOverLimit ? `${percent}% > ${facts.limit}%` : `${percent}%`;
+        const isStrained = percent > SHORT_LINE && !isPlanning && !isEven;
+        const outcome = isSwamped ? "bad" : isEven ? "good" : undefined;
         const mood = isSwamped
           ? "sad"
-          : percent > 40 && !isPlanning
+          : isStrained
             ? "worried"
             : percent === 0
               ? "asleep"
@@ -117,13 +119,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
               width={0.82 * track}
               height={height - floor - 4}
               rx={6}
-              style={{
-                fill: isSwamped
-                  ? tint("bad", 0.3)
-                  : isEven
-                    ? tint("good", 0.22)
-                    : tint(hueOfShard(id), 0.14),
-              }}
+              style={{ fill: tint(outcome ?? "gray", outcome ? 0.3 : 0.06) }}
             />
             {percent === 0 && <Emblem name="zzz" y={(floor + height) / 2} size={1.3 * step} />}
             <At y={floor + (!isWide ? 22 : chart > 0 ? 33 : 27)}>
@@ -133,7 +129,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
                 <Visitors
                   shard={id}
                   count={percent / PER_VISITOR}
-                  mood={isSwamped ? "sad" : percent > 40 ? "neutral" : "happy"}
+                  mood={isSwamped ? "sad" : isStrained ? "neutral" : "happy"}
                   rows={5}
                   step={step}
                 />
@@ -152,7 +148,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
               <Chip
                 y={floor}
                 text={isPlanning ? `${counter.size} keys` : load}
-                hue={isSwamped ? "bad" : hueOfShard(id)}
+                hue={outcome ?? "gray"}
                 look="solid"
                 size={isWide ? 19 : isOverLimit ? 13 : 14}
               />

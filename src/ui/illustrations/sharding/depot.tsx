@@ -21,7 +21,8 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Booth, hueOfShard, isAside, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
-import { Islands, verdictOn } from "./parts/Islands.tsx";
+import { outcomeOf, verdictOn } from "./parts/dinner.ts";
+import { Islands } from "./parts/Islands.tsx";
 import { Signpost } from "./parts/Signpost.tsx";
 
 /** Returns the key that a handover between two shards is about. */
@@ -163,8 +164,10 @@ function Spot({ label, x, y, width, height, tag }: SpotProps) {
   );
 }
 
-/** Returns a message's label. The handover's is shortened for a phone, and put in plain words for a child. */
+/** Returns a message's label. A refusal and a handover are shortened for a phone, and put in plain words for a child. */
 function labelOf({ label, fate }: Traveler, isWide: boolean, isForChild: boolean): string {
+  if (label === "ask dir")
+    return isForChild ? "Not mine!" : isWide ? "refused: ask dir" : "refused";
   if (!label.startsWith("handover")) return label;
   if (isForChild) return "Your turn!";
   return isWide ? label : fate === "lost" ? "handover" : label.replace("420 = ", "");
@@ -195,7 +198,11 @@ function Picture(props: PictureProps<Depot>) {
   const panda = { ...facts.panda, isStranded };
   // The client learns a second range only after the old owner has refused her write.
   const isRerouted = isPair && facts.cache.length > 1;
-  const isHungry = verdictOn(panda).hue === "bad";
+  const isFoundWithoutDirectory =
+    nodeOf("dir")?.status === "crashed" &&
+    messages.some(({ label, fate }) => label.startsWith("420 = ") && fate === "arrived");
+  const outcome = outcomeOf(panda, isRerouted || isFoundWithoutDirectory);
+  const isHungry = outcome === "bad";
   const boothWidth = isPair ? (isWide ? 224 : 122) : width / 4 - (isWide ? 16 : 4);
   const xOf = (i: number) =>
     isPair
@@ -244,7 +251,12 @@ function Picture(props: PictureProps<Depot>) {
     );
   return (
     <>
-      <Room width={width} height={height} floor={floor - 14} />
+      <Room
+        width={width}
+        height={height}
+        floor={floor - 14}
+        outcome={deciding ? undefined : outcome}
+      />
       {facts.counters.map((counter, i) => (
         <Booth
           key={counter.id}
@@ -312,12 +324,7 @@ function Picture(props: PictureProps<Depot>) {
       </Machine>
       {!deciding && (
         <At x={width - islands - 6} y={lower}>
-          <Islands
-            panda={panda}
-            isRescued={isRerouted}
-            width={islands}
-            height={height - lower - 7}
-          />
+          <Islands panda={panda} outcome={outcome} width={islands} height={height - lower - 7} />
         </At>
       )}
       <Person

@@ -2,6 +2,7 @@
 import type { Hall } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
+  Bubble,
   Chip,
   EDGE,
   Emblem,
@@ -9,7 +10,6 @@ import {
   Handle,
   Head,
   Mark,
-  Panel,
   Person,
   SURFACE,
   Text,
@@ -21,20 +21,24 @@ import {
 } from "../kit/index.ts";
 import { Awning, Booth, Card, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
 import { isJammed } from "./parts/loads.ts";
+import { PandaFace } from "./parts/Panda.tsx";
 
 /** A clerk dozes off below this fraction of a full load. */
 const IDLE = 0.2;
 /** A panda's ears stay black in both themes. */
 const EARS = `light-dark(${EDGE}, ${SURFACE})`;
 
-/** Draws each shard as a gauge under an awning, with a panda in those that have one. */
+/** Draws each shard as a gauge under an awning, with a panda in those that have one. The fans' reads are on top. */
 function Counters({
   shards,
+  fans,
   isStuck,
   width,
   height,
 }: {
   readonly shards: Hall["shards"];
+  /** The fraction of a full load that goes to one copy of the panda. */
+  readonly fans: number;
   readonly isStuck: boolean;
   readonly width: number;
   readonly height: number;
@@ -42,7 +46,6 @@ function Counters({
   const columns = shards.length > 10 ? 20 : 10;
   const rows = Math.ceil(shards.length / columns);
   const step = width / columns;
-  const { isForChild } = useEnvironment();
   const tall = height / rows;
   const awning = Math.min(0.26 * tall, 0.36 * step);
   const [floor, room] = [tall - 4, tall - 4 - awning];
@@ -56,10 +59,16 @@ function Counters({
           {...box}
           y={floor - load * room}
           height={load * room}
-          style={{
-            fill: tint(hasPanda && isStuck ? "bad" : hue, rows > 1 && !hasPanda ? 0.7 : 0.45),
-          }}
+          style={{ fill: tint(hueOfShard("s1"), rows > 1 ? 0.7 : 0.45) }}
         />
+        {hasPanda && (
+          <rect
+            {...box}
+            y={floor - load * room}
+            height={Math.min(fans, load) * room}
+            style={{ fill: tint(isStuck ? "bad" : hue, 0.6) }}
+          />
+        )}
         <rect
           {...box}
           height={floor}
@@ -90,8 +99,13 @@ function Counters({
         {hasPanda && isStuck && (
           <Mark kind="alert" y={awning / 2} size={Math.max(16, 0.45 * step)} />
         )}
-        {rows === 1 && step > 50 && !isForChild && load > 0.99 && (
-          <Text y={awning + 26} text={"100%\nbusy"} size={16} weight={800} />
+        {hasPanda && step > 50 && fans > 0.2 && (
+          <Text
+            y={awning + 10 + (Math.min(fans, 0.7) * room) / 2}
+            text="fans"
+            size={16}
+            weight={800}
+          />
         )}
       </At>
     );
@@ -159,8 +173,8 @@ function Copies({ count, step }: { readonly count: number; readonly step: number
   ));
 }
 
-/** A line for a higher percentage of the reads leaves no room for the arithmetic. */
-const MAX_BESIDE_SUM = 30;
+/** A line for a higher percentage of the reads leaves no room for a speech bubble. */
+const MAX_BESIDE_BUBBLE = 30;
 
 const formatWorth = (worth: number): string => worth.toFixed(worth < 9.95 ? 1 : 0);
 
@@ -178,27 +192,30 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const rail = ROWS * step + 9;
   const { id, percent, hot } = facts.busiest;
   const decimals = percent < 15 ? 1 : 0;
-  const busiest = `${percent.toFixed(decimals)}%`;
   const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
   const isSalted = holders.length > 1;
   const isStuck = isJammed(facts);
-  const worth = facts.worth === null ? null : formatWorth(facts.worth);
-  const hasSum = !isForChild && !isSalted && worth !== null && percent < MAX_BESIDE_SUM;
-  const fans = `Panda fans: ${Math.round(hot)}%${isSalted ? " per copy" : ""}`;
-  const others = `others: ${Number(Math.max(0, percent - hot).toFixed(decimals))}%`;
+  const outcome = isStuck ? "bad" : isSalted ? "good" : undefined;
+  const others = Number(Math.max(0, percent - hot).toFixed(decimals));
   return (
     <>
-      <Room width={width} height={height} floor={wall - 8} />
+      <Room width={width} height={height} floor={wall - 8} outcome={outcome} />
       <Chip
         x={width / 2}
         y={19}
-        hue={isStuck ? "bad" : isSalted ? "good" : "gray"}
-        look={isStuck || isSalted ? "solid" : "soft"}
+        hue={outcome ?? "gray"}
+        look={outcome ? "solid" : "soft"}
         text={isForChild ? `${facts.shards.length} shards` : summary(facts)}
         size={size + 2}
       />
       <At x={10} y={38}>
-        <Counters shards={facts.shards} isStuck={isStuck} width={width - 20} height={wall - 40} />
+        <Counters
+          shards={facts.shards}
+          fans={hot / (percent || 1)}
+          isStuck={isStuck}
+          width={width - 20}
+          height={wall - 40}
+        />
       </At>
       <At y={wall + 10}>
         <Booth
@@ -209,19 +226,10 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
           width={booth}
           height={track - 16}
         >
-          {isForChild ? (
-            <Person
-              look={5}
-              shirt="orange"
-              mood={percent > 10 ? "worried" : "happy"}
-              y={isWide ? 54 : 22}
-              size={isWide ? 70 : 40}
-            />
-          ) : (
-            <>
-              <Text y={isWide ? 30 : 11} text={busiest} size={isWide ? 26 : 16} />
-              <Text y={isWide ? 58 : 29} text={isWide ? "of all reads" : "of reads"} size={13} />
-            </>
+          {hot >= 0.5 && (
+            <At y={isWide ? 42 : 19}>
+              <PandaFace size={isWide ? 66 : 38} isCrying={isStuck} />
+            </At>
           )}
         </Booth>
         {isSalted && (
@@ -229,29 +237,23 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
             <Copies count={holders.length} step={isWide ? 76 : 51} />
           </At>
         )}
-        {!isWide && hasSum && (
-          <Text
-            x={width - 66}
-            y={46}
-            text={`100% ÷ ${busiest}\n≈ ${worth}`}
-            size={15}
-            hue="orange"
-          />
-        )}
-        {isWide && hasSum && (
-          <At x={width - 150} y={62}>
-            <Panel x={-136} y={-36} width={272} height={76} />
-            <Text y={-17} text="All reads ÷ the busiest shard’s share" />
-            <Text y={15} text={`100% ÷ ${busiest} ≈ ${worth}`} size={23} hue="orange" />
-          </At>
-        )}
         <At x={booth + 14} y={20}>
           <Line percent={percent} hot={hot} isStuck={isStuck} step={step} />
+          {isStuck && percent < MAX_BESIDE_BUBBLE && (
+            <Bubble
+              x={step * Math.ceil(Math.round(percent) / ROWS) + 6}
+              y={(ROWS * step) / 2}
+              side="right"
+              text="This line is endless!"
+              hue="bad"
+              size={isWide ? 20 : 13}
+            />
+          )}
           {hot >= 0.5 && (
             <Text
               y={-0.8 * size}
               anchor="start"
-              text={isForChild ? "Panda fans" : `${fans}, ${others}`}
+              text={isForChild ? "Panda fans" : `${Math.round(hot)}% fans + ${others}% other reads`}
               size={size}
             />
           )}

@@ -20,7 +20,7 @@ import {
 import { Button } from "../kit/Button.tsx";
 import { Booth, hueOfShard, Card, Room } from "./parts/Booth.tsx";
 import { afterWrites, changeAt, dinnerIn, MAX_WRITES, PANDA } from "./parts/index-writes.ts";
-import { Wail } from "./parts/Islands.tsx";
+import { Wail } from "./parts/Panda.tsx";
 
 /** The opacity of the rows and lists that the request doesn't concern. */
 const QUIET = 0.62;

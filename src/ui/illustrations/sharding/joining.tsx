@@ -6,6 +6,7 @@ import {
   color,
   ExampleTag,
   Explained,
+  Head,
   SURFACE,
   Text,
   type Drawing,
@@ -28,14 +29,18 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
       {[SHARDS, SHARDS + 1].map((count, row) => (
         <At key={count} y={row * half}>
           <Room width={width} height={half - 4} floor={half - 28} />
-          <Text
-            x={width / 2}
-            y={17}
-            size={isWide ? 18 : 14}
-            text={
-              row === 0 ? `Before: key mod ${count}` : `After: key mod ${count} (${summary(facts)})`
-            }
-          />
+          {row === 0 ? (
+            <Text x={width / 2} y={17} size={isWide ? 18 : 14} text={`Before: key mod ${count}`} />
+          ) : (
+            <Chip
+              x={width / 2}
+              y={13}
+              size={isWide ? 18 : 14}
+              text={`After: key mod ${count} (${summary(facts)})`}
+              hue="bad"
+              look="solid"
+            />
+          )}
           {row === 0 && (
             <Chip
               x={track * (SHARDS + 0.5)}
@@ -56,6 +61,15 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
               height={half - 42}
             >
               {isWide && <Text y={13} text={`remainder ${i}`} />}
+              {isWide && (
+                <Head
+                  look={i + 1}
+                  mood={row === 0 ? "happy" : "worried"}
+                  x={row === 0 ? 28 : 0}
+                  y={44}
+                  size={38}
+                />
+              )}
               {boxes
                 .filter(({ before, after }) => (row === 0 ? before : after) === i)
                 .map(({ key, before }, n) => (
@@ -72,9 +86,9 @@ function Picture({ facts, width, height }: PictureProps<Joining>) {
                       hue={hueOfShard(`s${before + 1}`)}
                     />
                     {row === 1 && before !== i && (
-                      <Explained as="Moved: its color shows the shard that it came from">
+                      <Explained as="Moved: the card’s color shows its old shard">
                         <At x={0.35 * box} y={-0.36 * tall} scale={isWide ? 1 : 0.65}>
-                          <circle r={8} style={{ fill: color("ink") }} />
+                          <circle r={8} style={{ fill: color("bad") }} />
                           <path
                             d="M-4 0 H4 M1 -3 L4 0 L1 3"
                             strokeWidth={2}

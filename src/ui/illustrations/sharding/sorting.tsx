@@ -25,6 +25,10 @@ function Picture({
   const track = width / 4;
   // In a scan, all the keys on one shard share a request.
   const isScan = parcels.length > counters.length;
+  const owners = counters
+    .map(({ id }) => id)
+    .filter((id) => parcels.some(({ owner }) => owner === id));
+  const isScattered = isScan && owners.length > 1;
   /** Returns how far the scan's request to a shard has come, from 0 to 1. */
   const progressTo = (id: string) =>
     messages.find(({ from, to }) => isScan && from === "web" && to === id)?.progress ?? 1;
@@ -99,8 +103,7 @@ function Picture({
         </At>
       )}
       {counters.map((counter, i) => {
-        const isAsked =
-          parcels.some(({ owner }) => owner === counter.id) && progressTo(counter.id) === 1;
+        const isAsked = owners.includes(counter.id) && progressTo(counter.id) === 1;
         return (
           <Booth
             key={counter.id}
@@ -109,13 +112,13 @@ function Picture({
             y={top}
             width={track - (isWide ? 16 : 4)}
             height={height - top - 14}
-            mood={isAsked ? "happy" : "asleep"}
+            mood={!isAsked ? "asleep" : isScattered ? "worried" : "happy"}
           >
             {isScan && isAsked && (
               <Chip
                 y={-48}
-                text="1 request"
-                hue={hueOfShard(counter.id)}
+                text={isScattered ? `request ${owners.indexOf(counter.id) + 1}` : "1 request"}
+                hue={isScattered ? "warning" : "good"}
                 look="solid"
                 size={isWide ? 16 : 13}
               />

@@ -26,22 +26,26 @@ export const hueOfShard = (id: string): Hue => hueOf(id.slice(1));
 /** Returns the look of the nth unnamed person, which is never Alice's. */
 export const extraLook = (n: number): number => 1 + (n % 7);
 
-/** Draws the wall, and the floor below `floor`. */
+export type Outcome = "good" | "bad";
+
+/** Draws the wall, and the floor below `floor`. An outcome colors the whole floor. */
 export function Room({
   width,
   height,
   floor,
+  outcome,
 }: {
   readonly width: number;
   readonly height: number;
   readonly floor: number;
+  readonly outcome?: Outcome | undefined;
 }) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <path
         d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: SCENERY.sand }}
+        style={{ fill: outcome ? tint(outcome, 0.22) : SCENERY.sand }}
       />
     </>
   );

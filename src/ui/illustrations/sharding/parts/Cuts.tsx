@@ -19,6 +19,8 @@ const RECIPIENTS = ["s4", "s3"];
 /** The first key of each block, and then the end of the last one. Every option's key is among them. */
 const EDGES = [0, 25, 50, 75, 125, 250, 420, 425, 430, 500];
 const STORM = [0, 25, 50, 75];
+/** The snowflakes fade to this opacity in the round with the pandas, when the storm is over. */
+const MELTED = 0.3;
 const PANDAS = Array.from({ length: 10 }, (_, i) => 420 + i);
 
 const ownerOf = (map: Crowd["map"], key: number): string =>
@@ -59,7 +61,9 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
             {step > 60 && <Text x={-24} y={11} text={ownerOf(map, key)} size={15} weight={800} />}
             {emblem === "panda" && step > 60 && <Text x={22} y={9} text="×5" size={13} />}
             {emblem && (
-              <Emblem name={emblem} y={tall / 2 - (step > 60 ? 1 : 7)} size={0.5 * tall} />
+              <g opacity={emblem === "snowflake" && pandas.length > 0 ? MELTED : 1}>
+                <Emblem name={emblem} y={tall / 2 - (step > 60 ? 1 : 7)} size={0.5 * tall} />
+              </g>
             )}
             <Text
               y={tall - 9}
@@ -106,16 +110,18 @@ export function Attractions({ map, id, width }: MapProps & { readonly id: string
   const own = (keys: readonly number[]) => keys.filter((key) => ownerOf(map, key) === id);
   return (
     <>
-      {own(STORM).map((key, i, { length }) => (
-        <Explained key={key} as="Snowflake: 25 keys that the storm will hit">
-          <Emblem
-            name="snowflake"
-            x={((i - (length - 1) / 2) * width) / 4}
-            y={0.1 * width}
-            size={width / 4}
-          />
-        </Explained>
-      ))}
+      <g opacity={pandas.length > 0 ? MELTED : 1}>
+        {own(STORM).map((key, i, { length }) => (
+          <Explained key={key} as="Snowflake: 25 keys that the storm will hit">
+            <Emblem
+              name="snowflake"
+              x={((i - (length - 1) / 2) * width) / 4}
+              y={0.1 * width}
+              size={width / 4}
+            />
+          </Explained>
+        ))}
+      </g>
       {own(pandas).map((key, i) => (
         <Explained key={key} as="Panda: one of ten copies of the panda’s row">
           <Emblem

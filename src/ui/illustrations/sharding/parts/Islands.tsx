@@ -1,5 +1,7 @@
-import type { Panda } from "../../../../protocols/sharding/depot.ts";
-import { At, Chip, color, EDGE, Emblem, Explained, SCENERY, Text } from "../../kit/index.ts";
+import { At, Chip, EDGE, Emblem, Explained, SCENERY, Text } from "../../kit/index.ts";
+import type { Outcome } from "./Booth.tsx";
+import { verdictOn, type Plight } from "./dinner.ts";
+import { Wail } from "./Panda.tsx";
 
 /** Each city's place on the map, as a fraction of its width and as a row. */
 const CITIES: Readonly<Record<string, readonly [number, number]>> = {
@@ -14,74 +16,47 @@ const COAST =
 /** The height of the title. */
 const HEADER = 20;
 
-/** A stranded panda's row is out of reach until a fault is repaired. */
-type Plight = Panda & { readonly isStranded?: boolean };
-
-/** Says whether the panda will be fed. */
-export function verdictOn({ city, isSaved, dinner, isStranded }: Plight) {
-  if (city === null) return { text: "Panda is at sea", hue: undefined };
-  if (isStranded) return { text: "Panda goes hungry!", hue: "bad" } as const;
-  if (dinner === city) return { text: "Panda gets dinner", hue: "good" } as const;
-  if (dinner === null || !isSaved) return { text: "Dinner is on hold", hue: undefined };
-  return { text: "Panda goes hungry!", hue: "bad" } as const;
-}
-
-/** Draws a wailing mouth and two fountains of tears over the panda's face, with an empty plate beside it. */
-export function Wail() {
+/** Draws an island that is centered on (0, y). */
+function Island({ y, wide, tall }: Readonly<Record<"y" | "wide" | "tall", number>>) {
   return (
-    <>
-      <Emblem name="fork-and-knife-with-plate" x={38} y={3} size={26} />
-      <path d="M-6.5 15 a6.5 7.5 0 0 1 13 0 Z" style={{ fill: color("bad"), stroke: EDGE }} />
-      <path
-        d="M-10 2 Q-20 -8 -24 14 M10 2 Q20 -8 24 14 M-10 4 V16 M10 4 V16"
-        strokeWidth={3}
-        strokeDasharray="5 4"
-        style={{ fill: "none", stroke: color("blue") }}
-      />
-    </>
+    <g transform={`translate(0 ${y}) scale(${wide} ${tall})`}>
+      <path d={COAST} transform="scale(1.06 1.12)" style={{ fill: SCENERY.sand }} />
+      <path d={COAST} style={{ fill: SCENERY.grass }} />
+    </g>
   );
 }
 
-/** Draws a map with the panda in its real city, and its dinner in the city that the table names. */
-export function Islands({
-  panda,
-  isRescued,
-  width,
-  height,
-}: {
+function Dinner({ size }: { readonly size: number }) {
+  return (
+    <Explained
+      as="Dinner: sent to the city that the table names"
+      forChild="Dinner: it goes to the city on the card"
+    >
+      <Emblem name="steaming-bowl" size={size} />
+    </Explained>
+  );
+}
+
+interface MapProps {
   readonly panda: Plight;
-  /** Whether the panda came close to missing its dinner. An ordinary dinner isn't green. */
-  readonly isRescued: boolean;
   readonly width: number;
   readonly height: number;
-}) {
-  const isWide = width > 150;
-  const footer = isWide ? 32 : 34;
-  const step = (height - HEADER - footer) / 2;
+}
+
+/** Draws all three cities. */
+function Overview({ panda, width, height }: MapProps) {
+  const step = height / 2;
   const size = Math.min(0.62 * step, width / 4.8);
   const placeOf = ([x, row]: readonly [number, number], shift = 0) => ({
     x: x * width + shift * size,
-    y: HEADER + row * step + size / 2 + 2,
+    y: row * step + size / 2 + 2,
   });
   const [home, dinner] = [CITIES[panda.city ?? ""], CITIES[panda.dinner ?? ""]];
-  const { text, hue } = verdictOn(panda);
-  const isOutcome = hue === "bad" || (hue === "good" && isRescued);
   return (
     <>
-      <rect
-        width={width}
-        height={height}
-        rx={10}
-        strokeWidth={2}
-        style={{ fill: SCENERY.water, stroke: EDGE }}
-      />
-      <Text x={width / 2} y={12} text="Real world" size={13} />
       {Object.entries(CITIES).map(([city, place]) => (
         <At key={city} {...placeOf(place)}>
-          <g transform={`translate(0 ${0.4 * size}) scale(${width / 182} ${step / 48})`}>
-            <path d={COAST} transform="scale(1.06 1.12)" style={{ fill: SCENERY.sand }} />
-            <path d={COAST} style={{ fill: SCENERY.grass }} />
-          </g>
+          <Island y={0.4 * size} wide={width / 182} tall={step / 48} />
           <Text y={size / 2 + 6} text={city} size={13} />
         </At>
       ))}
@@ -96,30 +71,82 @@ export function Islands({
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
           )}
-          {hue === "bad" && (
-            <At scale={size / 36}>
-              <Wail />
+        </At>
+      )}
+      {verdictOn(panda).hue && dinner && (
+        <At {...placeOf(dinner, 0.5)}>
+          <Dinner size={0.85 * size} />
+        </At>
+      )}
+    </>
+  );
+}
+
+/** Zooms in on the panda's city. A dinner that went astray is on a small island in the distance. */
+function CloseUp({ panda, width, height }: MapProps) {
+  const isFed = verdictOn(panda).hue === "good";
+  const isAstray = !isFed && !panda.isStranded;
+  const size = (isAstray ? 0.36 : 0.4) * width;
+  return (
+    <>
+      {isAstray && (
+        <At x={width - 48} y={0.15 * height}>
+          <Island y={0} wide={1.05} tall={height / 160} />
+          <At x={-24} y={-2}>
+            <Dinner size={0.24 * height} />
+          </At>
+          <Text x={11} text={panda.dinner ?? ""} size={13} />
+        </At>
+      )}
+      <At x={width / 2} y={(isAstray ? 0.58 : 0.42) * height}>
+        <Island y={0.3 * size} wide={width / 92} tall={size / 46} />
+        <At x={-0.38 * size} scale={size / 36}>
+          <Emblem name="panda" size={36} />
+          {isFed ? (
+            <At x={34}>
+              <Dinner size={30} />
             </At>
+          ) : (
+            <Wail />
           )}
         </At>
-      )}
-      {hue && dinner && !panda.isStranded && (
-        <At {...placeOf(dinner, 0.5)}>
-          <Explained
-            as="Dinner: sent to the city that the table names"
-            forChild="Dinner: it goes to the city on the card"
-          >
-            <Emblem name="steaming-bowl" size={0.85 * size} />
-          </Explained>
-        </At>
-      )}
+        <Text y={size / 2 + 7} text={panda.city ?? ""} size={13} />
+      </At>
+    </>
+  );
+}
+
+/** Draws a map with the panda in its real city, and its dinner in the city that the table names. */
+export function Islands({
+  panda,
+  outcome,
+  width,
+  height,
+}: MapProps & { readonly outcome: Outcome | undefined }) {
+  const isWide = width > 150;
+  const footer = isWide ? 32 : 34;
+  const View = outcome ? CloseUp : Overview;
+  const { text, hue } = verdictOn(panda);
+  return (
+    <>
+      <rect
+        width={width}
+        height={height}
+        rx={10}
+        strokeWidth={2}
+        style={{ fill: SCENERY.water, stroke: EDGE }}
+      />
+      <Text x={width / 2} y={12} text="Real world" size={13} />
+      <At y={HEADER}>
+        <View panda={panda} width={width} height={height - HEADER - footer} />
+      </At>
       {isWide ? (
         <Chip
           x={width / 2}
           y={height - 17}
           text={text}
-          hue={isOutcome ? hue : "gray"}
-          look={isOutcome ? "solid" : "soft"}
+          hue={outcome ?? "gray"}
+          look={outcome ? "solid" : "soft"}
           size={15}
           width={width - 10}
         />
