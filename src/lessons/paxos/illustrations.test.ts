@@ -102,6 +102,13 @@ test("Bob stays in Carol’s picture after he and Alice crash", () => {
   expect(factsOf<Factory>("factory-carol", "6-highest-ballot", 1.2).sleeper?.id).toBe("p2");
 });
 
+test("the podiums hide a crashed acceptor in the story, but not in the exercise", () => {
+  const secrets = ["podiums-question", "podiums"].map(
+    (id) => factsOf<Factory>(id, "6-highest-ballot", 2).hasSecrets,
+  );
+  expect(secrets).toEqual([true, false]);
+});
+
 test("Carol makes plum jam if no one reports a value", () => {
   expect(factsOf<Jars>("jars-carol", "9-carol-is-free", 2.5)).toEqual({
     label: "plum",

@@ -236,6 +236,19 @@ const factory = (
     );
   });
 
+/** Defines a view of the reports that the last proposer compares. */
+const podiums = (id: string, hasSecrets: boolean) =>
+  picture(id, (records, world): Illustration<Factory> => ({
+    type: "illustration",
+    name: "paxos/podiums",
+    title: "What does p3 hear?",
+    facts: {
+      ...factoryIn(records, world),
+      proposers: proposers.all(world).slice(-1).map(proposerOf),
+      hasSecrets,
+    },
+  }));
+
 const roundsIn = ({ rounds }: Records, world: World): Rounds => ({
   proposers: proposers.names(world),
   acceptors: acceptors.names(world).slice(0, ACCEPTORS),
@@ -332,15 +345,8 @@ export const pictures = [
     title: "A close look at a1",
     facts: factoryIn(records, world),
   })),
-  picture("podiums", (records, world): Illustration<Factory> => ({
-    type: "illustration",
-    name: "paxos/podiums",
-    title: "What is reported in phase 1?",
-    facts: {
-      ...factoryIn(records, world),
-      proposers: proposers.all(world).slice(-1).map(proposerOf),
-    },
-  })),
+  podiums("podiums", false),
+  podiums("podiums-question", true),
   picture("history", (records, world) => ({
     type: "illustration",
     name: "paxos/shelves",

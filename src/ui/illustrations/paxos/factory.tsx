@@ -252,12 +252,10 @@ function Picture(props: PictureProps<Factory>) {
                 ? 2 * side - (isWide && !isForChild ? 14 : 8)
                 : 0
             }
-            // A round of the final challenge stops while the rejections are still in flight.
+            // Several steps stop while the rejections are still in flight.
             isRejected={news.some(
               ({ to, label, fate }) =>
-                to === proposer.id &&
-                (fate === "arrived" || isChallenge) &&
-                label.startsWith("reject"),
+                to === proposer.id && fate !== "lost" && label.startsWith("reject"),
             )}
             needed={(acceptors.length >> 1) + 1}
             hasBallots={hasBallots}
@@ -356,7 +354,7 @@ export default {
   ],
   describe: ({ facts, deciding, plan }) =>
     plan
-      ? "A timeline shows when each proposer starts. Each prepare phase and each accept phase takes 0.4 seconds."
+      ? "A timeline shows when each proposer starts. Each prepare phase and each accept phase takes 0.4 seconds. If Bob goes first, Alice is rejected and retries after 0.2 seconds."
       : facts.acceptors
           .filter(
             ({ id, isDown }) =>

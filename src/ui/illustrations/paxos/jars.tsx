@@ -22,6 +22,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Facts>) {
   const { label, jam, maker } = facts;
   const [isWide, isShort] = [width > 500, height < 250];
   const size = isShort ? 48 : 0.27 * height;
+  const horizon = (isShort ? 1 : 1.2) * size;
   const mood = !label || !jam ? "worried" : label === jam ? "happy" : "sad";
   const partners = maker
     ? [
@@ -38,6 +39,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Facts>) {
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
+      <Scenery y={horizon} width={width} height={height - horizon} rx={12} fill={SCENERY.sand} />
       {partners.map(({ id, text, value }, i) => (
         <At
           key={id}

@@ -100,6 +100,9 @@ function Picture({
               x={left / 2 + 3}
               y={-0.62 * pitch}
               size={Math.min(0.36 * pitch, 0.6 * left)}
+              mood={
+                possible < needed && nodeOf(owner)?.status !== "crashed" ? "worried" : undefined
+              }
             />
             <Text
               x={left / 2 + 3}

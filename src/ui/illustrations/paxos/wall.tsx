@@ -18,6 +18,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Bricks } from "./parts/Bricks.tsx";
+import { Sign } from "./parts/Cast.tsx";
 import { Fruit } from "./parts/Fruit.tsx";
 
 /** The picture has room for this many ballots, one for each proposer. */
@@ -36,6 +37,11 @@ function Picture({ facts, width, height, messages }: PictureProps<Factory>) {
       <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
       <At x={wall} y={floor}>
         <Bricks width={60 * scale} height={floor - top} />
+        {promised > 0 && (
+          <At y={(top - floor) / 2}>
+            <Sign ballot={promised} radius={Math.min(20 * scale, (floor - top) / 2)} />
+          </At>
+        )}
       </At>
       {promised > 0 && (
         <Chip
@@ -56,8 +62,27 @@ function Picture({ facts, width, height, messages }: PictureProps<Factory>) {
         const x = 0.3 * width + (letter?.progress ?? 0) * (end - 0.3 * width);
         return (
           <At key={proposer.id} y={yOf(i + 1)}>
-            <Person id={proposer.id} x={0.1 * width} size={64 * scale} />
-            <Text x={0.1 * width} y={32 * scale + 14} text={`ballot ${i + 1}`} size={size} />
+            <Person
+              id={proposer.id}
+              x={0.1 * width}
+              size={64 * scale}
+              mood={isRejected ? "worried" : undefined}
+            />
+            <Text
+              x={0.1 * width}
+              y={32 * scale + 1.1 * size}
+              text={`${proposer.id}’s\n${isForChild ? "number" : "ballot"} ${i + 1}`}
+              size={Math.max(13, size - 3)}
+            />
+            {i + 1 < promised && !isLow && !isForChild && (
+              <Text
+                x={0.2 * width}
+                anchor="start"
+                text={`Ballot ${i + 1} is\npreempted.`}
+                hue="orange"
+                size={size}
+              />
+            )}
             {letter && (i + 1 >= promised || isLow) && (
               <>
                 <Arrow from={[0.18 * width, 0]} to={[x - 20 * scale, 0]} isDashed />

@@ -11,6 +11,7 @@ import {
   type Point,
   type Traveler,
 } from "../../kit/index.ts";
+import { Fruit } from "./Fruit.tsx";
 
 /** The looks of the messages that carry no fruit. Phase 1 has the color of the ballots' circles. */
 const LOOKS = [
@@ -28,8 +29,8 @@ const wrapped = (label: string) =>
 /** Spells out what a promise reports, in the words of an acceptor's slate. */
 const spelledOut = (label: string) =>
   label
-    .replace(/, has (\d+): (\w+)/, ", has\n$2, ballot $1")
-    .replace(/^promise \d+$/, "$&,\nhas nothing");
+    .replace(/, has (\d+): (\w+)/, "\n$2, ballot $1")
+    .replace(/^promise \d+$/, "$&\nhas nothing");
 
 /** Keeps only the first word of a lost message's label, which would otherwise touch the acceptor. */
 const shortened = (one: Traveler): Traveler =>
@@ -72,17 +73,26 @@ export function Wire({ messages, ...link }: WireProps) {
     const [start, end] = one.from === a ? [from, to] : [to, from];
     const isFlying = one.fate === "flying";
     const chip = chipOf(one);
+    const reported = /, has \d+: (\w+)/.exec(one.label)?.[1];
     // A chip travels from touching its sender to touching its receiver, and it stays there.
     const half = Math.max(...chip.text.split("\n").map((line) => measure(line, 13))) / 2 + 11;
     const margin = one === named ? Math.min(0.5, half / Math.abs(end[0] - start[0])) : 0.12;
     const [x, y] = along(start, end, margin + (1 - 2 * margin) * one.progress);
     return (
       <g key={one.id}>
+        {reported && (isFlying || one === named) && (
+          <Fruit
+            value={reported}
+            x={x}
+            y={y - (one === named ? 26 : 16)}
+            size={one === named ? 22 : 18}
+          />
+        )}
         {!isFlying && one !== named && <Arrow from={start} to={end} gap={3} hue={chip.hue} />}
         {one === named ? (
           <Explained
             as={
-              one.label.includes(", has") &&
+              reported !== undefined &&
               "Report: the ballot and value that an acceptor last accepted"
             }
           >
