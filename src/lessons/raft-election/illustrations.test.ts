@@ -51,3 +51,14 @@ test("the old leader’s side erases its unconfirmed booking after the partition
   const picture = figureOf(play(scenario, "5-two-leaders.txt", 5.9), "split-tour");
   expect(picture).toMatchObject({ facts: { booked: "Rome", erased: { n3: "Lima", n4: "Lima" } } });
 });
+
+test("a leader is marked as deposed only just after it steps down", () => {
+  const deposed = (id: string, run: string, times: number[]) =>
+    times.map((seconds) => hall(id, run, seconds).deposed ?? null);
+  expect(deposed("split-tour", "5-two-leaders", [4.87, 5.9, 7.3])).toEqual([null, "n3", null]);
+  expect(deposed("logs", "7-back-with-a-higher-term", [7.9, 8.3, 10.03])).toEqual([
+    null,
+    "n3",
+    null,
+  ]);
+});

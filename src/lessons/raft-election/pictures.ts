@@ -14,7 +14,7 @@ import {
 import type { RaftMessage } from "../../protocols/raft/messages.ts";
 import { logIn, raftOf, serversOf } from "../../protocols/raft/selectors.ts";
 import type { RaftDisk } from "../../protocols/raft/state.ts";
-import { tourMetric, type Erased } from "../../protocols/raft/tour.ts";
+import { tourMetric, type Erased, type Tour } from "../../protocols/raft/tour.ts";
 
 /** How many of a log's last entries a picture gets. */
 const MAX_ENTRIES = 4;
@@ -68,6 +68,8 @@ export interface Hall extends Cluster {
   readonly booked: string | null;
   /** The last city that was overwritten in each server's log, if the scene points that out. */
   readonly erased?: Erased;
+  /** The server that has just lost its crown to a higher term, if the scene points that out. */
+  readonly deposed?: NodeId | undefined;
 }
 
 function serverIn(node: NodeState): Server {
@@ -114,6 +116,17 @@ function acknowledgmentsIn(world: World): number[] {
   });
 }
 
+/** Returns a former leader that follows a higher term, for as long as there's no leader or its erased booking is unconfirmed. */
+function deposedIn(world: World, { leaders, show }: Tour, erased: Erased): NodeId | undefined {
+  const { servers } = clusterIn(world);
+  const isVacant = servers.every(({ role }) => role !== "leader");
+  const reign = leaders.at(isVacant ? -1 : -2);
+  const server = servers.find(({ id }) => id === reign?.id);
+  if (!reign || server?.role !== "follower" || server.term <= reign.term) return undefined;
+  const lost = erased[server.id];
+  return isVacant || (lost !== undefined && lost !== show) ? server.id : undefined;
+}
+
 const TITLES: Readonly<Record<Hall["front"], string>> = {
   ballots: "Who’s the leader?",
   majorities: "Two majorities of five",
@@ -125,7 +138,7 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  focus: Pick<Hall, "rivals" | "first" | "erased"> = {},
+  focus: Pick<Hall, "rivals" | "first" | "erased" | "deposed"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
@@ -191,14 +204,16 @@ export const pictures = [
     serversOf(world).length > SEATS ? null : hallOf(world, "ballots"),
   ),
   figureMetric("majorities", (world) => hallOf(world, "majorities")),
-  figureMetric("logs", (world) => hallOf(world, "logs")),
+  tourMetric("logs", (world, tour, erased) =>
+    hallOf(world, "logs", null, { deposed: deposedIn(world, tour, erased) }),
+  ),
   clusterMetric("storage", "raft-election/storage", "Where is the vote kept?"),
   clusterMetric("comparison", "raft-election/comparison", "Whose log is more up to date?"),
   figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
   figureMetric("split-hall", (world) => hallOf(world, "ballots", null, SPLIT)),
   tourOf("tour"),
-  tourMetric("split-tour", (world, { show }, erased) =>
-    hallOf(world, "tour", show, { ...SPLIT, erased }),
+  tourMetric("split-tour", (world, tour, erased) =>
+    hallOf(world, "tour", tour.show, { ...SPLIT, erased, deposed: deposedIn(world, tour, erased) }),
   ),
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,

@@ -16,12 +16,13 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Eyes } from "./parts/Eyes.tsx";
 
 /** The picture's height before scaling. */
 const HEIGHT = 330;
 const QUESTIONS = [
-  { text: "Later last term wins", field: "term", unit: "term" },
-  { text: "If tied, longer log wins", field: "index", unit: "length" },
+  { text: "Which ends in a later term?", field: "term", unit: "term" },
+  { text: "Then which is longer?", field: "index", unit: "length" },
 ] as const;
 
 const LANDMARKS: Readonly<Record<string, string>> = {
@@ -32,7 +33,8 @@ const ENTRY = { width: 112, height: 36 };
 
 const yOfEntry = (row: number): number => 112 + (ENTRY.height + 4) * row;
 
-function Entry({ city, term }: Server["log"][number]) {
+/** Draws a log entry. Only the last one shows its term, because voters compare only that one. */
+function Entry({ city, term, isLast }: Server["log"][number] & { readonly isLast: boolean }) {
   const landmark = city && LANDMARKS[city];
   return (
     <>
@@ -43,7 +45,12 @@ function Entry({ city, term }: Server["log"][number]) {
         hue={city === null ? "gray" : hueOf(city)}
       />
       {landmark && <Emblem name={landmark} x={-32} size={30} />}
-      <Text x={landmark ? 16 : 0} text={`${city ?? "start"}\nterm ${term}`} size={13} />
+      <Text
+        x={landmark ? 16 : 0}
+        text={`${city ?? "start"}${isLast ? `\nterm ${term}` : ""}`}
+        hue={isLast ? undefined : "gray"}
+        size={13}
+      />
     </>
   );
 }
@@ -76,16 +83,17 @@ function Missing({ city, x, y, isSafe }: { city: string; x: number; y: number; i
 const hasLost = ({ id, role, vote }: Server): boolean => role === "follower" && vote === id;
 
 function Contender(server: Server) {
-  const { id, role, term, log } = server;
+  const { id, role, log } = server;
   const status = hasLost(server) ? "ran and lost" : role;
   return (
     <>
       <Machine id={id} y={56} width={112} height={64} isLeader={role === "leader"}>
-        <Text text={`now term ${term}\n${status}`} size={15} />
+        <Text text={status} size={15} />
       </Machine>
+      <Eyes y={36} isWide gaze={0} mood={hasLost(server) ? "worried" : "calm"} />
       {log.slice(-3).map((entry, i) => (
         <At key={entry.index} y={yOfEntry(i)}>
-          <Entry {...entry} />
+          <Entry {...entry} isLast={entry === log.at(-1)} />
         </At>
       ))}
     </>
@@ -148,9 +156,7 @@ function Picture({ facts: { servers }, width, height, messages }: PictureProps<C
               <Text y={-10} text={text} weight={500} />
               <Text
                 y={10}
-                text={
-                  left === right ? "a tie" : `${(left < right ? candidate : voter).id} is behind`
-                }
+                text={left === right ? "a tie" : `${(left < right ? voter : candidate).id}’s log`}
                 size={16}
               />
             </At>

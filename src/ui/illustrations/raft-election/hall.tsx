@@ -6,6 +6,7 @@ import {
   Chip,
   Clickable,
   color,
+  Crown,
   Explained,
   Handle,
   hueOf,
@@ -28,12 +29,17 @@ import { hueOfCampaign } from "./parts/campaign.ts";
 import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
 import { Duplicates } from "./parts/Duplicates.tsx";
+import { Eyes } from "./parts/Eyes.tsx";
+import { watchedBy } from "./parts/gaze.ts";
 import { Mail } from "./parts/Mail.tsx";
-import { remarkOn, type Remark } from "./parts/remark.ts";
+import { alarmOn, remarkOn, type Remark } from "./parts/remark.ts";
 
 const ALICE = { type: "node", id: "c1" } as const;
 /** How long Alice waits before she looks worried, in simulated µs. */
 const LONG_WAIT = 700_000;
+
+/** A timer with less than this fraction left is about to expire. */
+const NEARLY_OUT = 0.15;
 
 const ROLE_HUES: Readonly<Record<string, Hue>> = {
   leader: "orange",
@@ -59,12 +65,14 @@ interface SeatProps {
   readonly erased: string | undefined;
   /** Whether it's one of two leaders in the same term. */
   readonly isRival: boolean;
+  /** Whether it has just lost its crown to a higher term. */
+  readonly isDeposed: boolean;
 }
 
 /** Draws an election timer as a stopwatch with a bar that drains. */
 function Countdown({ left, width, isWide }: { left: number; width: number; isWide: boolean }) {
   const [size, share] = [isWide ? 22 : 14, Math.max(0, Math.min(1, left))];
-  const hue = share < 0.15 ? "warning" : "blue";
+  const hue = share < NEARLY_OUT ? "warning" : "blue";
   const bar = { x: size + 4 - width / 2, y: -size / 4, height: size / 2, rx: 3 };
   const length = width - size - 4;
   return (
@@ -87,6 +95,7 @@ function Seat({
   hasRole,
   erased,
   isRival,
+  isDeposed,
 }: SeatProps) {
   const { isForChild, isLab, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
@@ -112,8 +121,12 @@ function Seat({
     ? "can’t hear"
     : nodeOf(id)?.status === "paused"
       ? "frozen"
-      : roleOf(server);
-  // The mark replaces the server's role until the booking is back in its log.
+      : isDeposed
+        ? isWide && !isForChild
+          ? "stepped down"
+          : "no crown"
+        : roleOf(server);
+  // The mark stays until the booking is back in its log. On a phone, it replaces the server's role.
   const isErased =
     erased !== undefined && role === "follower" && server.log.every((one) => one.city !== erased);
   return (
@@ -161,11 +174,12 @@ function Seat({
                 }
               >
                 <Chip
+                  x={isErased && isWide ? 26 : 0}
                   y={yOf(lines - 2) - 1}
                   text={city}
                   hue={hueOf(city)}
                   look={isSure || role === "down" ? "soft" : "open"}
-                  size={isWide ? (hasVote ? 15 : 20) : 13}
+                  size={isWide ? (isErased ? 14 : hasVote ? 15 : 20) : 13}
                 />
               </Explained>
             )}
@@ -188,22 +202,38 @@ function Seat({
           </>
         )}
       </Machine>
-      {sight === "all" && isErased && (
-        <Chip
-          y={tall / 2 + (isWide ? 16 : 13)}
-          text={isWide ? `${erased} erased` : erased}
-          hue={isWide ? "ink" : "gray"}
-          look={isWide ? "solid" : "gone"}
-          size={isWide ? 15 : 13}
+      {sight !== "none" && !isForChild && (
+        <Eyes
+          y={12 - tall / 2}
+          isWide={isWide}
+          gaze={sight === "all" ? Math.sign(xOf(watchedBy(server, seated)) - xOf(id)) : 0}
+          mood={
+            role === "down" ? "asleep" : isDeposed || (left ?? 1) < NEARLY_OUT ? "worried" : "calm"
+          }
         />
       )}
-      {sight !== "none" && hasRole && you !== id && !isErased && (
+      {sight === "all" && isDeposed && (
+        <At x={body / 2 - (isWide ? 4 : 8)} y={-tall / 2 - 9} rotate={30}>
+          <Crown size={isWide ? 34 : 22} isGray />
+        </At>
+      )}
+      {sight === "all" && isErased && (
+        <Chip
+          x={isWide ? -29 : 0}
+          y={isWide ? yOf(lines - 2) + 11 : tall / 2 + 13}
+          text={erased}
+          hue="gray"
+          look="gone"
+          size={isWide ? 14 : 13}
+        />
+      )}
+      {sight !== "none" && hasRole && you !== id && (isWide || !isErased) && (
         <Text
           y={tall / 2 + (isWide ? 15 : 13)}
           text={
             timeout === null ? status : `${isWide ? "waits " : ""}${(timeout / 1e6).toFixed(1)} s`
           }
-          hue={isDeaf ? "bad" : hue}
+          hue={isDeaf ? "bad" : isDeposed ? "orange" : hue}
           size={size}
         />
       )}
@@ -256,13 +286,21 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // An election is the cure, so only the wait before it looks like a failure.
   const isIdle = seated.every(({ role }) => role === "follower" || role === "down");
   const isOutage = !isLab && deciding === null && isOverdue && isIdle;
-  const remark: Remark | null = isOutage
-    ? { text: isForChild ? "No one answers!" : "I can’t book!", mood: "sad", hue: "bad" }
-    : isLab || waitingSince || deciding !== null
-      ? null
-      : isAstray
-        ? { text: `Where’s my ${isForChild ? "team" : "guitar"}?!`, mood: "sad", hue: "bad" }
-        : remarkOn(reachable, Boolean(nodeOf("c1")?.outcomes));
+  // The final challenge is about replacing the first leader, so its successor matters more than an old booking.
+  const isReplaced =
+    isChallenge && reachable.some(({ role, term }) => role === "leader" && term > 1);
+  const alarm = alarmOn(seated);
+  const getRemark = (): Remark | null => {
+    if (isLab || deciding !== null) return null;
+    if (alarm && leaders === 0) return alarm;
+    if (isOutage)
+      return { text: isForChild ? "No one answers!" : "I can’t book!", mood: "sad", hue: "bad" };
+    if (waitingSince) return null;
+    if (isAstray)
+      return { text: `Where’s my ${isForChild ? "team" : "guitar"}?!`, mood: "sad", hue: "bad" };
+    return alarm ?? remarkOn(reachable, !isReplaced && Boolean(nodeOf("c1")?.outcomes));
+  };
+  const remark = getRemark();
   const isSettled = leaders === 1 && seated.every(({ term }) => term <= reigns[0]!);
   const hasWinner = front === "ballots" && !isLab && !isChallenge && deciding === null && isSettled;
   const bubble = {
@@ -278,7 +316,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       {front !== "tour" && (
-        <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
+        <Scenery
+          y={floor}
+          width={width}
+          height={height - floor}
+          rx={12}
+          fill={front === "logs" ? SCENERY.paper : SCENERY.wood}
+        />
       )}
       {hasMail && isWide && deciding === null && (leaders !== 1 || hasWinner) && (
         <Chip
@@ -317,6 +361,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           hasCity={hasCity}
           hasRole={hasMail}
           erased={facts.erased?.[server.id]}
+          isDeposed={deciding === null && facts.deposed === server.id}
           isRival={
             deciding === null &&
             server.role === "leader" &&
@@ -372,8 +417,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           ) : (
             alice
           )}
-          {/* The rivals' scissors need the room that a remark would take. */}
-          {remark && !facts.rivals ? (
+          {/* On a phone, the rivals' scissors need the room that a remark would take. */}
+          {remark && (isWide || !facts.rivals) ? (
             <Bubble {...bubble} text={remark.text} hue={remark.hue} />
           ) : (
             deciding === null && <Speech id="c1" {...bubble} />

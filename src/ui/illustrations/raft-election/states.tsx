@@ -97,7 +97,7 @@ function Picture({ facts: { servers }, width, height }: PictureProps<Cluster>) {
       <Text
         x={(isWide ? 0.45 : 0.485) * width}
         y={y + 1.45 * radius + 1.9 * size}
-        text="optional: majority says no"
+        text="(here, also if it loses)"
         hue="gray"
         size={isWide ? 15 : 13}
       />

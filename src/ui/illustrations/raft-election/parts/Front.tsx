@@ -59,7 +59,7 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
       </At>
     );
   return runners.map(({ id, term, ballots, role }) => {
-    const hasWon = role === "leader";
+    const hasWon = role === "leader" && ballots.length >= needed;
     const isDouble = (voter: string): boolean =>
       runners.some(
         (other) => other.id !== id && other.term === term && other.ballots.includes(voter),
@@ -132,11 +132,15 @@ export function Ballots({ layout, known, isDeciding }: FrontProps) {
               ? isWide
                 ? `won term ${term}`
                 : "wins"
-              : isDeciding
-                ? "votes"
-                : role === "follower"
-                  ? "gave up"
-                  : `${isWide ? "needs " : ""}${needed - ballots.length} more`
+              : role === "leader"
+                ? isWide
+                  ? "no majority!"
+                  : "too few!"
+                : isDeciding
+                  ? "votes"
+                  : role === "follower"
+                    ? "gave up"
+                    : `${isWide ? "needs " : ""}${needed - ballots.length} more`
           }
           weight={hasWon ? 800 : 560}
           size={isWide ? 17 : 13}
@@ -235,7 +239,9 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
                 ? "Clash: different entries with the same number and term (t)"
                 : city === null
                   ? "Start: the empty entry that a new leader adds"
-                  : "Log entry: a booking, with the term (t) in which it was made"
+                  : role !== "down" && index > commitIndex
+                    ? "Dashed entry: stored, but this server doesn’t know if it’s confirmed"
+                    : "Log entry: a booking, with the term (t) in which it was made"
             }
           >
             <rect

@@ -271,6 +271,12 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
           .slice(0, i)
           .some((other) => other.kind === kind && Math.hypot(other.x - x, other.y - y) < size),
     );
+  // Losses that would pile up at the wall share the last one's cross, which is drawn over their arrows.
+  const crosses = flights
+    .filter(({ isLost }) => isLost)
+    .filter(({ x, y }, i, all) =>
+      all.slice(i + 1).every((other) => Math.hypot(other.x - x, other.y - y) > 18),
+    );
   const tagged = !isLab && !isForChild && flights.find(({ id }) => id === news?.id);
   // A message of no kind is a reply, which is drawn as a dot.
   const kinds = [...KINDS, undefined].filter((kind) =>
@@ -295,12 +301,14 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
             isLost ? (
               <g key={id}>
                 <Arrow {...route} progress={progress} width={1.5} isDashed />
-                <Explained
-                  as={!isBlocked && "Lost message: the network dropped it"}
-                  forChild="Lost call: it never gets through"
-                >
-                  <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
-                </Explained>
+                {crosses.some((cross) => cross.id === id) && (
+                  <Explained
+                    as={!isBlocked && "Lost message: the network dropped it"}
+                    forChild="Lost call: it never gets through"
+                  >
+                    <Mark kind="cross" x={x} y={y} size={isWide ? 20 : 16} />
+                  </Explained>
+                )}
               </g>
             ) : (
               (kind || you !== null) && (
