@@ -73,9 +73,9 @@ test("only D is in both Alice's majority and Bob's", () => {
   });
 });
 
-test("the race times both arrivals at E from Alice's write", () => {
+test("Alice's write reaches E 91 ms after Bob's read", () => {
   expect(figureOf(play(scenario, "8-toy-ap.txt", 2.6), "distances")).toMatchObject({
-    facts: { wasStale: true, race: { write: 203, read: 112 }, lead: -91 },
+    facts: { wasStale: true, lead: -91 },
   });
 });
 

@@ -245,7 +245,6 @@ export interface Distances extends Town {
   readonly millis: Meeting["millis"];
   /** The mean latency between Bob's replica and each of its peers, starting with Bob. */
   readonly roads: readonly { readonly peer: NodeId; readonly latency: Micros }[];
-  readonly race: Race;
   /** How many ms before the read the write arrived, or null until both have. */
   readonly lead: number | null;
 }
@@ -278,7 +277,6 @@ const distances: VisualMetric<readonly [TownState, Race]> = {
         roads,
         results: state[0].results,
         millis: state[0].millis,
-        race: times,
         lead,
       },
     };

@@ -77,7 +77,7 @@ function Picture(frame: PictureProps<null>) {
           )}
           {i === 2 && <Text x={middle} text="=" size={2.5 * size} hue="good" />}
           {isWide && (
-            <Person id="c1" x={near - 98} y={8} size={76} mood={i === 0 ? "happy" : "neutral"} />
+            <Person id="c1" x={near - 98} y={8} size={76} mood={i === 0 ? "happy" : "waiting"} />
           )}
         </At>
       ))}

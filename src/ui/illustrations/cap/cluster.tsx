@@ -84,6 +84,7 @@ function Replica({ id, layout: { body, size } }: { id: string; layout: Layout })
   return (
     <Machine
       id={id}
+      kind="database"
       width={body[0]}
       height={body[1]}
       isLeader={view?.role === "primary"}
@@ -97,7 +98,7 @@ function Replica({ id, layout: { body, size } }: { id: string; layout: Layout })
         return (
           <Chip
             key={column}
-            y={(i - (cells.length - 1) / 2) * (size + 9)}
+            y={(i - (cells.length - 1) / 2) * (size + 9) - 2}
             width={body[0] - 12}
             text={fits ? whole : `${column}: ${values.length} values`}
             hue={values.length > 1 ? "warning" : hueOf(values[0]!)}

@@ -2,15 +2,14 @@
 import type { Copy, Count, Distances } from "../../../protocols/replicated-store/pictures.ts";
 import {
   along,
-  Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
   Explained,
   FAINT,
   Handle,
-  Head,
   hueOf,
   Machine,
   Mark,
@@ -24,6 +23,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Letter } from "./parts/Letter.tsx";
+import { PhotoFinish } from "./parts/PhotoFinish.tsx";
 import { FRIENDS } from "./parts/Stakes.tsx";
 import { Note, Thing } from "./parts/Things.tsx";
 
@@ -103,21 +103,18 @@ function Client({ id, facts, isWide }: { id: string; facts: Distances; isWide: b
   );
 }
 
-/** The length of the race's timeline, in ms. */
-const RACE_LENGTH = 240;
-
 function describeLead(value: string, lead: number, isForChild = false): string {
   if (lead === 0) return "A photo finish!";
   const result = `${value} ${lead > 0 ? "won" : "lost"}`;
   return isForChild ? `${result} the race!` : `${result} by ${Math.abs(lead)} ms`;
 }
 
-/** Draws the two clients' replicas above a timeline of when the write and the read reach Bob's. */
-function Race({ facts, width, height, time, messages }: Props) {
+/** Draws the two clients' replicas above the finish of the race between the write and the read. */
+function Race({ facts, width, height, messages }: Props) {
   const { isForChild } = useEnvironment();
-  const { copies, race, lead } = facts;
+  const { copies } = facts;
   const isWide = width > 500;
-  const [left, reach, size, icon] = isWide ? [128, 86, 16, 30] : [76, 50, 13, 22];
+  const [left, reach, icon] = isWide ? [128, 86, 30] : [76, 50, 22];
   const [hers, his] = [copies[0]!, copies.at(-1)!];
   const places: Readonly<Record<string, Point>> = {
     c1: [left - reach, 0.27 * height],
@@ -125,14 +122,9 @@ function Race({ facts, width, height, time, messages }: Props) {
     [his.id]: [width - left, 45],
     c2: [width - left + reach, 0.27 * height],
   };
-  const [start, axis] = [left - 14, height - (isWide ? 46 : 40)];
-  const xOf = (ms: number) => start + (width - 2 * start) * Math.min(1, ms / RACE_LENGTH);
   // The write that stored the first value happened before the story began.
-  const hasBegun = hers.version > 1;
-  const value = hers.values[0] ?? "";
-  const [write, read] = hasBegun ? [race.write, race.read] : [null, null];
-  const front = xOf(write ?? (time - race.began) / 1000);
-  const hue = lead !== null && lead < 0 ? "bad" : "good";
+  const lead = hers.version > 1 ? facts.lead : null;
+  const value = hers.version > 1 ? hers.values[0]! : "Park";
   return (
     <>
       <path d={`M${left} 45 H${width - left}`} strokeWidth={2} style={{ stroke: FAINT }} />
@@ -157,54 +149,21 @@ function Race({ facts, width, height, time, messages }: Props) {
           <Client id={id} facts={facts} isWide={isWide} />
         </At>
       ))}
-      <Text
-        x={width / 2}
-        y={isWide ? 82 : 87}
-        text={`What gets to ${his.id} first?`}
-        hue="gray"
-        size={isWide ? 15 : 13}
-      />
-      <Arrow from={[start, axis]} to={[width - start, axis]} hue="gray" width={2} />
-      {write !== null && read !== null && (
-        <path
-          d={`M${xOf(write)} ${axis} H${xOf(read)}`}
-          strokeWidth={8}
-          style={{ stroke: color(hue) }}
+      <At x={left - 14} y={height - (isWide ? 52 : 44)}>
+        <PhotoFinish
+          value={value}
+          lead={lead}
+          length={width - 2 * left + 14}
+          isWide={isWide}
+          mood={moodOf(facts.results["c2"])}
         />
-      )}
-      {read !== null && (
-        <At x={xOf(read)} y={axis}>
-          <Head id="c2" y={4} size={icon} mood={moodOf(facts.results["c2"])} />
-          <Text y={icon / 2 + 15} text={isForChild ? "c2’s question" : "c2’s read"} size={size} />
-        </At>
-      )}
-      {hasBegun && (
-        <>
-          <circle
-            cx={front}
-            cy={axis - 3}
-            r={icon / 2}
-            strokeWidth={2}
-            style={{ fill: SURFACE, stroke: color(hueOf(value)) }}
-          />
-          <Thing value={value} x={front} y={axis - 3} size={0.7 * icon} />
-        </>
-      )}
-      {write !== null && (
-        <Text
-          x={Math.max(start + 3 * size, front)}
-          y={axis - icon / 2 - 13}
-          text={value}
-          hue={hueOf(value)}
-          size={size}
-        />
-      )}
-      {hasBegun && lead !== null && (
+      </At>
+      {lead !== null && (
         <Chip
           x={width / 2}
           y={isWide ? 22 : 24}
           text={describeLead(value, lead, isForChild)}
-          hue={hue}
+          hue={lead < 0 ? "bad" : "good"}
           look="solid"
           size={isWide ? 18 : 13}
         />
@@ -287,10 +246,13 @@ function Stretch({ facts, width, height, messages }: Props) {
   );
 }
 
-function verdictOf({ heard, isRefused }: Count, total: number) {
+export function verdictOf({ heard, isRefused }: Count, total: number) {
   const text = `${heard.length} of ${total}`;
-  if (isRefused) return { text: `${text}\ntime’s up`, hue: "bad" } as const;
-  return 2 * heard.length > total
+  const hasMajority = 2 * heard.length > total;
+  // A read that heard from a majority can still run out of time on its second round trip.
+  if (isRefused)
+    return { text: hasMajority ? "2nd trip\ntoo slow" : `${text}\ntime’s up`, hue: "bad" } as const;
+  return hasMajority
     ? ({ text: `${text}\nmajority`, hue: "good" } as const)
     : ({ text, hue: "blue" } as const);
 }
@@ -366,9 +328,20 @@ function Roads({ facts, width, height, messages }: Props) {
                     mood={moodOf(facts.results[peer])}
                   />
                   <Text y={isWide ? 30 : 21} text={peer} size={13} />
-                  <At x={half + 20} y={-10}>
-                    <Result id={peer} facts={facts} size={size} />
-                  </At>
+                  {facts.results[peer] === "error" && width - end > 15 * size ? (
+                    <Bubble
+                      x={half - 12}
+                      y={-12}
+                      side="right"
+                      text="I got an error!"
+                      hue="bad"
+                      size={size}
+                    />
+                  ) : (
+                    <At x={half + 20} y={-10}>
+                      <Result id={peer} facts={facts} size={size} />
+                    </At>
+                  )}
                 </>
               )}
             </At>

@@ -1,5 +1,5 @@
 /** The replicas in a row, with a loop around those that answered each client. Two majorities have to overlap. */
-import type { Majorities } from "../../../protocols/replicated-store/pictures.ts";
+import type { Copy, Majorities } from "../../../protocols/replicated-store/pictures.ts";
 import {
   At,
   Chip,
@@ -16,6 +16,12 @@ import { FRIENDS } from "./parts/Stakes.tsx";
 import { Thing } from "./parts/Things.tsx";
 
 const groupsIn = ({ counts }: Majorities) => FRIENDS.map((id) => counts[id]?.heard ?? []);
+
+/** Returns the value that a replica gave Bob's read, which the read may have overwritten since, or else its current value. */
+export function answerOf({ counts }: Majorities, { id, values }: Copy): string | undefined {
+  const count = counts["c2"];
+  return (count?.isWrite ? undefined : count?.had[id]) ?? values[0];
+}
 
 function Picture({ facts, width, height }: PictureProps<Majorities>) {
   const isWide = width > 500;
@@ -34,6 +40,7 @@ function Picture({ facts, width, height }: PictureProps<Majorities>) {
   const xOf = (id: string): number => margin + (order.indexOf(id) + 0.5) * step;
   const middle = height / 2 - 10;
   const half = Math.min(0.37 * step, 34);
+  const answers = facts.copies.map((copy) => [copy.id, answerOf(facts, copy)] as const);
   const shared = order.filter((id) => rank(id) === 1);
   return (
     <>
@@ -68,7 +75,7 @@ function Picture({ facts, width, height }: PictureProps<Majorities>) {
           </g>
         );
       })}
-      {facts.copies.map(({ id, values: [value] }) => (
+      {answers.map(([id, value]) => (
         <At key={id} x={xOf(id)} y={middle}>
           <rect
             x={-half}

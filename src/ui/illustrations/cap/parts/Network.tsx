@@ -260,7 +260,8 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
             copy={copy}
             isWide={isWide}
             isHidden={isHidden(copy.id)}
-            hasVersion={hasVersions}
+            // The current versions would compete with the old answers.
+            hasVersion={hasVersions && Object.keys(had).length === 0}
             hasWriter={isConflict}
             isCareful={facts.mode === "CP"}
           />

@@ -62,9 +62,9 @@ export function behindIn(facts: Town): string | undefined {
   return FRIENDS.find((id) => !newest.values.includes(facts.places[id]!));
 }
 
-/** Returns whether CP mode has kept both clients on the same plan, even if it had to refuse a write to do so. */
-export const isKeptTogether = ({ mode, places, wasStale }: Town): boolean =>
-  mode === "CP" && !wasStale && "c1" in places && places["c1"] === places["c2"];
+/** Returns whether the database has kept both clients on the same plan, even if it had to refuse a write to do so. */
+export const isKeptTogether = ({ places, wasStale }: Town): boolean =>
+  !wasStale && "c1" in places && places["c1"] === places["c2"];
 
 /** Draws a place's grounds, standing on the origin. */
 function Grounds({ place }: { readonly place: string }) {
@@ -117,10 +117,7 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   // In CP mode, different plans mean only that someone hasn't checked yet.
   const isStoodUp = isBroken(facts) && facts.mode !== "CP" && refused.length === 0;
   const mood: Mood = isTogether ? "happy" : isStoodUp ? "sad" : "neutral";
-  const hasMet =
-    isKeptTogether(facts) &&
-    !facts.isIntroduction &&
-    FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
+  const hasMet = isKeptTogether(facts) && FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
   const verdict = hasMet ? "good" : "bad";
   const decided =
     deciding === null && (hasMet || isStoodUp)
