@@ -134,6 +134,22 @@ test("the test cards have the same jobs as the final challenge’s scripts", () 
   );
 });
 
+test.each([
+  ["30ms", 7, 1],
+  ["120ms", 6, -1],
+])("the toy says whether Bob had time to spare at a delay of %s", (delay, patients, sign) => {
+  const script = `set isolation read-committed; set workload off; set delay ${delay}; at 1s client ann admit; at 1.3s client bob admit`;
+  expect(figureOf(play(scenario, script, 4), "hallway")).toMatchObject({
+    facts: { rows: { patients }, spareMs: expect.toSatisfy((ms) => Math.sign(ms) === sign) },
+  });
+});
+
+test("the schedule tells a search from a read of one row", () => {
+  expect(figureAt("4-phantom", 1.15, "ward")).toMatchObject({
+    facts: { steps: expect.arrayContaining([expect.objectContaining({ text: "finds Kim" })]) },
+  });
+});
+
 test("the tally doesn’t give away later scenes", () => {
   expect(figureAt("9-admissions", 1, "tally-3")).toMatchObject({
     facts: {

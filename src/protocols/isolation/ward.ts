@@ -1,6 +1,7 @@
 /** Collects the facts for the picture of the ward: the database's rows, each doctor's transaction, and the schedule. */
 import {
   defineChecks,
+  MILLISECOND,
   nodeSelectors,
   numberOf,
   type EventId,
@@ -27,6 +28,8 @@ interface Step {
   readonly text: string;
   /** The name of the anomaly that this step caused. */
   readonly anomaly?: string;
+  /** When the database ran this step. */
+  readonly at?: Micros;
 }
 
 /** A doctor's latest transaction. */
@@ -62,6 +65,8 @@ export interface Ward {
   readonly showsAll?: true;
   /** The average network delay, if the picture shows it as the distance to the database. */
   readonly delay?: Micros;
+  /** How long after Ann’s commit Bob first read, if the picture shows it. It’s negative if he read too soon. */
+  readonly spareMs?: number;
   /** The final challenge's tests, if the picture shows them instead of the steps. */
   readonly tests?: readonly Test[];
   /** Whether a sign in the picture names the level. */
@@ -85,6 +90,10 @@ function tableOf(values: Values): Table {
   return Object.keys(values).some((key) => key in ICU) ? "ICU" : "on call";
 }
 
+/** Describes a read. A search of the ICU finds its rows, because it doesn't ask for them by name. */
+const describeQuery = (rows: Values): string =>
+  tableOf(rows) === "ICU" ? describeRead(rows).replace("read", "finds") : describeRead(rows);
+
 /** Appends a step to the schedule, and updates its doctor's transaction. */
 function after(
   seen: Seen,
@@ -99,7 +108,11 @@ function after(
   const attempt =
     last?.outcome === "running" && last.number === number ? last : { ...FRESH, number };
   const attempts = { ...seen.attempts, [step.by]: { ...attempt, ...change(attempt) } };
-  return { ...seen, attempts, steps: [...seen.steps, step].slice(-MAX_STEPS) };
+  return {
+    ...seen,
+    attempts,
+    steps: [...seen.steps, { ...step, at: world.time }].slice(-MAX_STEPS),
+  };
 }
 
 /** Returns whether a doctor's running transaction found that they had already signed off. */
@@ -226,7 +239,7 @@ const wardOf = (
           after(
             { ...seen, table: tableOf(rows) },
             world,
-            { by, kind: "read", text: describeRead(rows) },
+            { by, kind: "read", text: describeQuery(rows) },
             ({ reads }) => ({ reads: [...reads.slice(-1), rows] }),
           ),
         wrote: (seen, { by, writes }, _, world) =>
@@ -287,9 +300,17 @@ export const plainWard = wardOf("plain-ward", (seen, world) => {
   return { type: "illustration", name: "isolation/ward", title: QUESTIONS[facts.table], facts };
 });
 
+/** Returns the time from Ann's commit to Bob's first read, once both have happened. */
+function spareIn({ steps }: Seen): Pick<Ward, "spareMs"> {
+  const commit = steps.find(({ by, kind }) => by === DOCTORS[0] && kind === "commit")?.at;
+  const read = steps.find(({ by }) => by === DOCTORS[1])?.at;
+  if (commit === undefined || read === undefined) return {};
+  return { spareMs: Math.floor((read - commit) / MILLISECOND) };
+}
+
 export const hallway = wardOf("hallway", (seen, world) => {
   const delay = numberOf(world.settings.parameters["delay"]);
-  const facts: Ward = { ...factsOf(seen, world, false), delay };
+  const facts: Ward = { ...factsOf(seen, world, false), delay, ...spareIn(seen) };
   return { type: "illustration", name: "isolation/ward", title: QUESTIONS.count, facts };
 });
 

@@ -6,6 +6,7 @@ import {
   Chip,
   color,
   EDGE,
+  ExampleTag,
   Mark,
   Person,
   SCENERY,
@@ -63,12 +64,15 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
+      <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
       {rows.map(({ id, readers, waitsFor }, side) => {
         const sign = side === 0 ? -1 : 1;
         const [from, to] = [sign * (edge - 0.45 * person), sign * (card / 2 + font)];
         const request = messages.find((one) => one.from === id && one.fate === "flying");
-        const progress = waitsFor ? 1 : (request?.progress ?? 0);
         const isReading = !readers.includes(id);
+        const sent = request?.progress ?? 0;
+        // A write's arrow starts halfway through its trip, so that it doesn't distract from the other doctor's read.
+        const progress = waitsFor ? 1 : isReading ? sent : 2 * sent - 1;
         // A read goes to both rows, and a write goes only to the doctor's own.
         const targets = isReading ? [0, -0.55 * sign * height] : [0];
         return (
@@ -86,7 +90,12 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
             {rows.map(
               ({ id: holder }, i) =>
                 readers.includes(holder) && (
-                  <At key={holder} x={(i - 0.5) * 0.47 * card} y={0.13 * tall}>
+                  <At
+                    key={holder}
+                    x={(i - 0.5) * 0.47 * card}
+                    y={0.13 * tall}
+                    opacity={waitsFor && holder !== waitsFor ? 0.3 : 1}
+                  >
                     <Padlock holder={holder} hue={HUES[i]!} font={font} />
                   </At>
                 ),
@@ -124,11 +133,22 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
             {waitsFor && (
               <>
                 <Mark kind="waiting" x={(sign * card) / 2} size={1.6 * font} />
-
+                <Arrow
+                  from={[-sign * (card / 2 + 4), 0]}
+                  to={[
+                    -sign * edge,
+                    -sign * (0.55 * height - person / 2 - (side === 0 ? 6 : font + 10)),
+                  ]}
+                  bend={0.4 * person}
+                  hue={HUES[side]}
+                  width={font / 4}
+                />
                 <Chip
                   x={(-sign * (width + card)) / 4}
-                  text={`${id} waits for\n${waitsFor}’s lock`}
-                  hue="warning"
+                  y={-sign * 0.11 * height}
+                  text={`${id} waits\nfor ${waitsFor}`}
+                  hue={HUES[side]}
+                  look="solid"
                   size={font}
                 />
               </>
@@ -140,7 +160,7 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
         <Chip
           x={width / 2}
           y={height / 2}
-          text="Deadlock: one must abort"
+          text={width < 500 ? "Deadlock" : "Deadlock: one must abort"}
           hue="warning"
           look="solid"
           size={font + 2}

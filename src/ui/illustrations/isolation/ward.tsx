@@ -91,9 +91,11 @@ function layoutOf({ facts: { delay }, width, height }: Props) {
   if (delay !== undefined)
     return {
       ...strip,
-      doctor: [standAt(delay), isRoom ? 48 : 44],
-      size: 44,
-      wire: isRoom ? 48 : 44,
+      doctor: [standAt(delay), isRoom ? 60 : 52],
+      size: isRoom ? 58 : 44,
+      wire: isRoom ? 60 : 52,
+      clipboard: [35, 122],
+      sticky: [102, 116],
       board: [72, 8, tall],
     } as const;
   return isRoom
@@ -139,6 +141,7 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
   const isOutdated =
     !facts.showsAll && Boolean(node?.waitingSince) && (isAnswered || write !== null);
   const words = reaction?.text ?? answer;
+  const isInCycle = facts.precede?.length === facts.doctors.length && !isAway;
   const bubble = { y: -size / 2 - 2, shift: side === 0 ? 20 : -20 };
   return (
     <At x={side === 0 ? doctor[0] : width - doctor[0]} y={doctor[1]}>
@@ -164,7 +167,10 @@ function Doctor({ side, ...props }: Props & { readonly side: number }) {
             size={80}
             shirt={HUES[side]}
             mood={
-              reaction?.mood ?? (deciding === null ? (answer ? "waiting" : undefined) : "neutral")
+              isInCycle
+                ? "worried"
+                : (reaction?.mood ??
+                  (deciding === null ? (answer ? "waiting" : undefined) : "neutral"))
             }
           />
           {!isForChild && !isAway && (
@@ -299,6 +305,9 @@ function Graph(props: Props) {
   const isCycle = facts.precede!.length === facts.doctors.length;
   const aborted = facts.doctors.find(({ conflict }) => conflict === "cycle");
   const cycle = aborted ? `a cycle, so ${aborted.id} aborts` : "a cycle";
+  // The first arrow gets no verdict until a doctor commits, because a second arrow might follow.
+  const isUndecided =
+    facts.precede!.length === 1 && facts.doctors.every(({ outcome }) => outcome === "running");
   const font = width < 500 ? 13 : 18;
   const [y, bend] = [0.47 * floor, 0.18 * floor];
   const ends = [doctor[0] + 0.7 * size, width - doctor[0] - 0.7 * size];
@@ -356,14 +365,16 @@ function Graph(props: Props) {
             </At>
           );
         })}
-      <Chip
-        x={width / 2}
-        y={y}
-        text={isCycle ? cycle : "no cycle"}
-        hue={isCycle ? "bad" : "good"}
-        look="solid"
-        size={1.2 * font}
-      />
+      {!isUndecided && (
+        <Chip
+          x={width / 2}
+          y={y}
+          text={isCycle ? cycle : "no cycle"}
+          hue={isCycle ? "bad" : "good"}
+          look="solid"
+          size={1.2 * font}
+        />
+      )}
     </>
   );
 }
@@ -405,13 +416,13 @@ function Room(props: Props) {
           {!facts.precede && <Transaction side={side} {...props} messages={messages} />}
         </g>
       ))}
-      {facts.delay !== undefined && !isForChild && (
-        <Text
-          x={(width - board[0]) / 2 - 6}
-          y={14}
-          anchor="end"
-          text={`${facts.delay / 1000} ms away`}
-          size={13}
+      {facts.spareMs !== undefined && !isForChild && (
+        <Chip
+          x={(3 * width + board[0]) / 4}
+          y={15}
+          text={`${Math.abs(facts.spareMs)} ms ${facts.spareMs < 0 ? "too soon" : "to spare"}`}
+          hue={facts.spareMs < 0 ? "warning" : "good"}
+          size={width < ROOM.width ? 13 : 15}
         />
       )}
       <Handle setting="set delay" at={(delay) => [standAt(delay) + size / 2 + 10, wire]} isBare />

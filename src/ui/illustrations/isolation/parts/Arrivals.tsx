@@ -1,6 +1,6 @@
 /** The new patients, who stand beside the beds until their doctors commit. */
 import type { Ward } from "../../../../protocols/isolation/ward.ts";
-import { At, Chip, Explained, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, useEnvironment } from "../../kit/index.ts";
 import { bedWidthIn } from "./Beds.tsx";
 import { Patient, patientIn } from "./Patient.tsx";
 import { HUES } from "./Schedule.tsx";
@@ -19,11 +19,9 @@ export function Arrivals({ facts, width }: { readonly facts: Ward; readonly widt
     const number = patientIn(admitted + (facts.firstToAdmit === null ? side : i), facts);
     return (
       <At key={id} x={(direction * (width - margin - 4)) / 2}>
-        <Explained as="New patient: gets a bed when the doctor commits">
-          <At y={isNarrow ? 0 : -8} scale={isNarrow ? 0.46 : 0.7}>
-            <Patient number={number} mood="neutral" isStanding />
-          </At>
-        </Explained>
+        <At y={isNarrow ? 0 : -8} scale={isNarrow ? 0.46 : 0.7}>
+          <Patient number={number} mood="neutral" isStanding />
+        </At>
         {!isNarrow && <Chip y={26} text="waiting" hue={HUES[side]} size={13} />}
       </At>
     );

@@ -5,8 +5,6 @@ import {
   Chip,
   color,
   EDGE,
-  Emblem,
-  Explained,
   SCENERY,
   SURFACE,
   Text,
@@ -254,7 +252,6 @@ export function Beds({
     const name = table === "ICU" ? ["Kim", "Lee"][i]! : null;
     const isHungry = table === "count" && i >= count;
     const isThere = name ? Boolean(rows[name]) : i < admitted;
-    const isPhantom = name === "Lee" && facts.steps.some(({ anomaly }) => anomaly === "phantom");
     const hasDinner = table === "count" && i < count;
     const isWronged =
       table === "count" ? isHungry || !isThere : table === "on call" && isAbandoned(facts);
@@ -275,10 +272,10 @@ export function Beds({
         <At scale={step / 76}>
           {hue && (
             <rect
-              x={-37}
-              y={-36}
-              width={74}
-              height={74}
+              x={-35}
+              y={-34}
+              width={70}
+              height={70}
               rx={10}
               strokeWidth={3}
               style={{ fill: tint(hue, 0.25), stroke: color(hue) }}
@@ -288,21 +285,12 @@ export function Beds({
             patient={patientIn(i, facts)}
             mood={!isThere ? null : isHungry || isAbandoned(facts) ? "sad" : "happy"}
           />
-          {name && !isPhantom && (
+          {name && (
             <At x={place === 0 ? -66 : 66}>
               <Monitor isOn={isThere} />
             </At>
           )}
-          {hasDinner && (
-            <Explained as="Dinner: the kitchen sends as many as the database counts">
-              <Dinner />
-            </Explained>
-          )}
-          {isPhantom && (
-            <Explained as="Phantom: a row that appeared between two identical queries">
-              <Emblem name="ghost" x={62} y={-10} size={56} />
-            </Explained>
-          )}
+          {hasDinner && <Dinner />}
         </At>
         {hasLabel && isHungry && <Chip {...label(0.39)} text="hungry!" hue="bad" />}
         {hasLabel && isSpared && <Chip {...label(0.39)} text="yum!" hue="good" />}

@@ -4,8 +4,8 @@ import { At, Clickable, EDGE, Emblem, SCENERY, Text, useEnvironment } from "../.
 const SIGNS: Readonly<Record<string, readonly [emblem: string, rule: string]>> = {
   "Read uncommitted": ["eyes", "reads see unfinished writes"],
   "Read committed": ["floppy-disk", "reads see only committed writes"],
-  "Repeatable read": ["clipboard", "a row reads the same each time"],
-  Snapshot: ["camera", "reads a photo, checks only writes"],
+  "Repeatable read": ["clipboard", "protects the rows already read"],
+  Snapshot: ["camera", "reads from a photo of the data"],
   Serializable: ["shield", "as if the doctors took turns"],
 };
 

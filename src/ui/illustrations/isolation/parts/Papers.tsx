@@ -103,6 +103,7 @@ export function Whiteboard({
   const middle =
     (height + 3 * size) / 2 -
     (isFull ? 2.3 * size : reason ? 1.4 * size : hasOld || isMiscounted ? 1.1 * size : 2);
+  const isHaunted = table === "ICU" && facts.steps.some(({ anomaly }) => anomaly === "phantom");
   const box = { x: -width / 2, y: 0, width, height };
   return (
     <Clickable subject={{ type: "node", id: "db" }} {...box}>
@@ -151,16 +152,25 @@ export function Whiteboard({
               hue={outcome}
             />
           ) : (
-            Object.entries(rowsIn(facts)).map(([key, value], i, { length }) => (
-              <Chip
-                key={key}
-                y={middle + (i - (length - 1) / 2) * 2 * size}
-                text={wordsFor({ [key]: value })}
-                size={1.1 * size}
-                width={width - 24}
-                hue={value === "on" ? "good" : "gray"}
-              />
-            ))
+            Object.entries(rowsIn(facts)).map(([key, value], i, { length }) => {
+              const isPhantom = isHaunted && key === "Lee";
+              return (
+                <At key={key} y={middle + (i - (length - 1) / 2) * 2 * size}>
+                  <Chip
+                    text={wordsFor({ [key]: value })}
+                    size={1.1 * size}
+                    width={width - 24}
+                    hue={isPhantom ? "bad" : value === "on" ? "good" : "gray"}
+                    look={isPhantom ? "solid" : "soft"}
+                  />
+                  {isPhantom && (
+                    <Explained as="Phantom: a row that appeared between two identical queries">
+                      <Emblem name="ghost" x={0.7 * width} y={-size / 2} size={0.56 * width} />
+                    </Explained>
+                  )}
+                </At>
+              );
+            })
           )}
           {reason ? (
             <>

@@ -13,6 +13,7 @@ import {
   type Point,
 } from "../../kit/index.ts";
 import { causeOf, isDiscarded } from "./causes.ts";
+import { transactionsIn } from "./transactions.ts";
 
 /** The colors of Ann and Bob, and of everything that they write. */
 export const HUES: readonly Hue[] = ["cyan", "indigo"];
@@ -39,17 +40,6 @@ function wordsOf(
 }
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
-
-/** Returns the indexes of the steps at which each transaction begins and ends. One that is still running reaches the latest step. */
-function transactionsIn(steps: Ward["steps"]) {
-  const ends = ({ kind }: Ward["steps"][number]) => kind === "commit" || kind === "abort";
-  return steps.flatMap(({ by }, first) => {
-    const previous = steps.slice(0, first).findLast((step) => step.by === by);
-    if (previous && !ends(previous)) return [];
-    const end = steps.findIndex((step, i) => i >= first && step.by === by && ends(step));
-    return [{ first, last: end >= 0 ? end : steps.length - 1 }];
-  });
-}
 
 /** Leaves out a doctor's committed transactions once the next one begins, unless that would hide an anomaly. */
 function currentIn(steps: Ward["steps"]): Ward["steps"] {
@@ -121,19 +111,20 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
           {!isNarrow && <Text x={59} y={yOf(side)} text={id} hue={HUES[side]} size={15} />}
         </g>
       ))}
-      {transactionsIn(steps).map(({ first, last }) => {
-        const [[from, y], [to]] = [placeOf(first), placeOf(last)];
-        const x = from - widths[first]! / 2;
+      {transactionsIn(recent, recent.length - steps.length).map(({ by, first, last }) => {
+        // A transaction that began before the visible steps is cut off square at the left edge.
+        const x = first < 0 ? left : placeOf(first)[0] - widths[first]! / 2;
+        const box = {
+          x,
+          y: yOf(sideOf(by)) - band / 2,
+          height: band,
+          style: { fill: tint(HUES[sideOf(by)]!, 0.22) },
+        };
         return (
-          <rect
-            key={first}
-            x={x}
-            y={y - band / 2}
-            width={to + widths[last]! / 2 - x}
-            height={band}
-            rx={9}
-            style={{ fill: tint(HUES[sideOf(steps[first]!.by)]!, 0.22) }}
-          />
+          <g key={first}>
+            {first < 0 && <rect {...box} width={18} />}
+            <rect {...box} width={placeOf(last)[0] + widths[last]! / 2 - x} rx={9} />
+          </g>
         );
       })}
       {precede?.map((id) => {
@@ -177,7 +168,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
           return (
             <Explained
               key={i}
-              as={!isLow && "Conflict: the other doctor’s step behind the anomaly"}
+              as={!isLow && "Cause: the other doctor’s step behind the anomaly"}
               forChild={!isLow && "Start of the arrow: where the mix-up began"}
             >
               <Chip {...words} hue="bad" look={isStruck ? "gone" : "soft"} />
@@ -193,7 +184,7 @@ export function Schedule({ facts, width, height }: ScheduleProps) {
             key={i}
             as={
               anomaly !== undefined &&
-              (!isLow || isNarrow) &&
+              isNarrow &&
               "Anomaly: this step succeeded but gave a wrong result"
             }
             forChild={

@@ -29,17 +29,12 @@ export function TestCards({ tests, width, height }: TestCardsProps) {
   return tests.map(({ ann, choices, result, isAnomaly }, i) => {
     const bob = choices[plan?.[i] ?? 0];
     const subject = { type: "choice", label: ann } as const;
-    // A job is only a caption if it has no test and the learner can't add one.
+    // A job leaves an empty slot if it has no test and the learner can't add one.
     if (!bob && !actionOn(subject))
       return (
-        <Text
-          key={ann}
-          x={step * (i + 0.5)}
-          y={height / 2}
-          text={`ann ${labelOf(ann)}\nno test`}
-          hue="gray"
-          size={size}
-        />
+        <At key={ann} x={step * (i + 0.5)} opacity={0.25}>
+          <Panel {...box} hue="gray" />
+        </At>
       );
     return (
       <At key={ann} x={step * (i + 0.5)}>
