@@ -94,3 +94,11 @@ test("dragging a slider counts as one move, with its last value", () => {
   const all = [move(1, "set r 2"), move(2, "set r 3"), move(3, "set w 1")];
   expect(movesAmong(all, [])).toEqual(all.slice(1));
 });
+
+test.each(["latency n1>n2", "clock n1", "drift n1"])(
+  "stepping through the values of %s at one moment is one move",
+  (setting) => {
+    const moves = [1, 1, 1, 2].map((at, i) => ({ at, text: `${setting} ${i}` }) as Move);
+    expect(movesAmong(moves, [])).toEqual(moves.slice(2));
+  },
+);

@@ -18,8 +18,14 @@ export function movesAmong(all: Interventions, setup: Interventions): readonly M
     const index = left.findIndex((step) => step.at === at && step.text === text);
     return index < 0 || void left.splice(index, 1);
   });
-  const settingOf = (move?: Move) => /^set \S+/.exec(move?.text ?? "")?.[0];
-  return moves.filter((move, i) => !settingOf(move) || settingOf(move) !== settingOf(moves[i + 1]));
+  return moves.filter((move, i) => !isReplacedBy(move, moves[i + 1]));
+}
+
+/** Returns whether `next` continues the same drag. Slowing a link and restoring it later are two moves. */
+function isReplacedBy(move: Move, next: Move | undefined): boolean {
+  const setting = SETTING.exec(move.text)?.[0];
+  if (!setting || !next || setting !== SETTING.exec(next.text)?.[0]) return false;
+  return setting.startsWith("set ") || move.at === next.at;
 }
 
 /**

@@ -8,6 +8,6 @@ export function minWindowHeight({ questions }: FinalChallenge): number {
   const timed = questions.filter(({ isTimed }) => isTimed).length;
   if (timed === 0) return 680;
   if (questions.length >= 4) return 960;
-  // The other questions take a row of their own under the schedule.
-  return timed < questions.length ? 900 : 820;
+  // The other questions take a row of their own under the schedule, as a third move does.
+  return timed < questions.length || timed === 3 ? 900 : 820;
 }
