@@ -227,7 +227,7 @@ function Picture({ width, height }: PictureProps<object>) {
           x={8}
           y={35}
           anchor="start"
-          text={`Candidate ${level + 1} of ${RULES.length}: ${rule.name}`}
+          text={`Rule ${level + 1} of ${RULES.length}: ${rule.name}`}
           size={width > 500 ? 17 : 13}
         />
         <At x={xOf(1)} y={TOP - 4}>

@@ -27,6 +27,7 @@ import { Contents, hueOfReplica, isSame } from "./parts/Contents.tsx";
 import { Kept, Lost } from "./parts/Fate.tsx";
 import type { Flight } from "./parts/Flying.tsx";
 import { Gaps } from "./parts/Gaps.tsx";
+import { LastCake } from "./parts/LastCake.tsx";
 import { Operations, operationsIn } from "./parts/Operations.tsx";
 import { Board, HEADING, Room, Sheet } from "./parts/Props.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -220,6 +221,8 @@ function Exchange({
         fate === "arrived" &&
         opened !== undefined &&
         letters.some((one) => one.id === id);
+  // Causal order makes the third replica hold a remove that overtakes its add.
+  const wasHeld = messages.some(({ id, label }) => id === arrivals[0] && label.includes("remove"));
   // A race draws its own messages.
   const shown = (race ? [] : messages)
     .filter((one) => isOpBased || one.id === opened?.id || isRelevant(one))
@@ -228,7 +231,9 @@ function Exchange({
     .map((one) => ({
       ...one,
       label:
-        (isPair ? "" : (["1st: ", "2nd: "][arrivals.indexOf(one.id)] ?? "")) +
+        (isPair || arrivals.length < 2
+          ? ""
+          : (["1st: ", "2nd: "][arrivals.indexOf(one.id)] ?? "")) +
         one.label
           .replace(/^n\d:\d+: assign title /, "")
           .replace(/^n\d:\d+: insert story (\w+).*/, "type $1"),
@@ -282,7 +287,7 @@ function Exchange({
           corner={[(width + (route.a === "n1" ? -1 : 1) * sheet.width) / 2, sheet.y + sheet.height]}
         />
       )}
-      {replicas.map(({ id, copy, held, lost }, i) => (
+      {replicas.map(({ id, copy, held, lost, unwanted }, i) => (
         <At key={id} x={tops[i]![0]} y={tops[i]![1]}>
           <Board
             id={id}
@@ -296,11 +301,23 @@ function Exchange({
                 copy={copy}
                 {...inside}
                 news={id === opened?.message.to ? news : []}
-                isLoss={merge?.[0].items.some(({ text }) => text === lost) ?? false}
+                isLoss={
+                  copy.type === "or-set"
+                    ? !keepsTombstones && unwanted !== null && id === opened?.message.to
+                    : (merge?.[0].items.some(({ text }) => text === lost) ?? false)
+                }
               />
             )}
             <Gaps replica={replicas[i]!} width={inside.width} height={inside.height} />
           </Board>
+          {id === "n3" && wasHeld && held === 0 && (
+            <Chip
+              y={board.height - (isWide ? 36 : 28)}
+              text={isWide ? "The remove waited\nfor its add" : "The remove\nwaited"}
+              hue="good"
+              size={isWide ? 16 : 13}
+            />
+          )}
           {held > 0 && (
             <Chip
               y={board.height - 23}
@@ -337,7 +354,11 @@ function Exchange({
             <Guest
               replica={replica}
               mood={knowsLoss || replica.copy.value.startsWith("−") ? "sad" : undefined}
-              remark={isPair && deciding === null ? remarkOf(replica, replicas, isChallenge) : null}
+              remark={
+                (isPair || (isWide && replica.unwanted !== null)) && deciding === null
+                  ? remarkOf(replica, replicas, isChallenge)
+                  : null
+              }
               size={person}
               inward={i === 0 ? 1 : -1}
               isMerged={isPair && you === null && (merge !== null || isReturnTrip)}
@@ -375,6 +396,11 @@ function Exchange({
           text={"I’ll sell\nat most 2."}
           size={isWide ? 16 : 13}
         />
+      )}
+      {first.type === "pn-counter" && first.items[0]?.count === 1 && !isOversold && (
+        <At x={width / 2} y={height - 0.5 * person - 22}>
+          <LastCake replicas={replicas} size={person} hasGuests={isWide} />
+        </At>
       )}
       {player === null && sales?.type === "pn-counter" && (
         <At x={width / 2} y={height - 0.5 * person - 22}>

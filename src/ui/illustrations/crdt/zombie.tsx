@@ -47,9 +47,8 @@ function Picture({ facts: { hasTombstone }, width, height }: PictureProps<Remova
           <Person id={who} y={268} size={64} mood={mood} />
         </At>
       ))}
-      {["+", "="].map((sign, i) => (
-        <Text key={sign} x={(width * (i + 1)) / 3} y={104 * scale} text={sign} size={28 * scale} />
-      ))}
+      <Emblem name="handshake" x={width / 3} y={104 * scale} size={width > 500 ? 56 : 22} />
+      <Text x={(2 * width) / 3} y={104 * scale} text="=" size={28 * scale} />
       <ExampleTag x={width / 3} y={height - 14} size={13} />
     </>
   );

@@ -87,7 +87,7 @@ interface ContentsProps {
   readonly ids: readonly string[];
   /** The items that a merge just added, which are highlighted. */
   readonly news?: readonly Item[];
-  /** Whether that merge overwrote a title that is now lost. */
+  /** Whether that merge did harm, by overwriting a title or bringing back a removed item. */
   readonly isLoss?: boolean;
   /** Set while this copy is on its way to a replica. */
   readonly flight?: Flight | undefined;
@@ -97,21 +97,19 @@ function Glow({
   item,
   news = [],
   isLoss,
+  harm = "overwrote a concurrent write",
   ...area
 }: Pick<ContentsProps, "width" | "height"> & {
   readonly item: Item | undefined;
   readonly news: readonly Item[] | undefined;
   readonly isLoss?: boolean | undefined;
+  readonly harm?: string;
 }) {
   const hue = isLoss ? "bad" : "good";
   if (!item || !news.some((one) => isSame(one, item))) return null;
   return (
     <Explained
-      as={
-        isLoss
-          ? "Red box: the latest merge overwrote a concurrent write"
-          : "Green box: what the latest merge changed"
-      }
+      as={isLoss ? `Red box: the latest merge ${harm}` : "Green box: what the latest merge changed"}
       forChild={
         isLoss ? "Red box: this took another name’s place" : "Green box: this just came in the mail"
       }
@@ -241,7 +239,7 @@ export function Tombstone({ size }: { readonly size: number }) {
 }
 
 /** Draws each add with its tag. A tombstone is crossed out. The child's story has a sticker for a tag. */
-function Cart({ copy, width, height, news, flight }: ContentsProps) {
+function Cart({ copy, width, height, news, isLoss, flight }: ContentsProps) {
   const { isForChild } = useEnvironment();
   if (copy.items.length === 0)
     return <Emblem name="shopping-cart" y={0.4 * height} size={0.5 * Math.min(width, height)} />;
@@ -264,7 +262,15 @@ function Cart({ copy, width, height, news, flight }: ContentsProps) {
     );
     return (
       <At key={i} y={(i + 0.5) * row}>
-        <Glow item={item} news={news} width={width} height={row - 2} />
+        <Glow
+          item={item}
+          news={news}
+          isLoss={isLoss}
+          harm="brought back a removed item"
+          width={width}
+          height={row - 2}
+        />
+        {isLoss && isWide && <Emblem name="ghost" x={0.11 * width} size={0.6 * row} />}
         <At x={0.5 * row - width / 2}>
           <At opacity={isGone && !isForChild ? 0.35 : 1}>{emblem}</At>
           {isGone && (
@@ -291,7 +297,7 @@ function Cart({ copy, width, height, news, flight }: ContentsProps) {
         )}
         {!copy.hidesTags && (
           <Explained
-            as={by !== "" && "Tag: a unique ID for one add"}
+            as={by !== "" && "Tag: tells apart the adds of one item"}
             forChild="Sticker: shows who wrote this down"
           >
             <Chip
@@ -382,7 +388,7 @@ function Word({ copy: { items, value }, width, height, news, flight }: ContentsP
                 <Arrow
                   from={[xOf(i) - 0.2 * tile, y - tile / 2 - 2]}
                   to={[xOf(parent) + (i - parent > 1 ? -0.3 : 0.25) * tile, y - tile / 2 - 2]}
-                  bend={-Math.max(10, 0.35 * pitch) * (i - parent) ** 1.3}
+                  bend={-Math.max(10, 0.072 * height) * (i - parent)}
                   hue={hue}
                   width={1.6}
                 />

@@ -29,6 +29,21 @@ export const operationsIn = (
     )
     .slice(-MAX_ROWS);
 
+/** Returns each operation's text, and whether it repeats an earlier one from the same sender. */
+export function labelsOf(
+  operations: readonly Pick<Traveler, "id" | "from" | "label">[],
+  sends: Party["sends"],
+) {
+  const texts = operations.map(({ id, label }) => {
+    const stamp = sends.find((one) => one.id === id)?.stamp;
+    return stamp ? `${label} (${stamp.counter}, ${stamp.by})` : label;
+  });
+  return operations.map(({ from }, i) => ({
+    words: texts[i]!,
+    isResent: operations.slice(0, i).some((one, j) => one.from === from && texts[j] === texts[i]),
+  }));
+}
+
 interface OperationsProps {
   readonly operations: readonly Traveler[];
   readonly sends: Party["sends"];
@@ -39,6 +54,7 @@ interface OperationsProps {
 /** Draws one arrow per message. The origin is the top center. */
 export function Operations({ operations, sends, width, row }: OperationsProps) {
   const { isChallenge = false } = useEnvironment();
+  const labels = labelsOf(operations, sends);
   return operations.map(({ id, from, fate, label }, i) => {
     const end = ((from === "n1" ? 1 : -1) * width) / 2;
     const isLost = fate === "lost";
@@ -46,10 +62,12 @@ export function Operations({ operations, sends, width, row }: OperationsProps) {
     // In the final challenge, only the cut stops a message.
     const isBlocked = isLost && isChallenge;
     const sent = sends.find((one) => one.id === id);
-    const words = sent?.stamp ? `${label} (${sent.stamp.counter}, ${sent.stamp.by})` : label;
+    const { words, isResent } = labels[i]!;
     const prefix = isBlocked
       ? "Blocked"
-      : isChallenge && sent && `${(sent.time / 1e6).toFixed(1)} s`;
+      : isChallenge
+        ? sent && `${(sent.time / 1e6).toFixed(1)} s`
+        : isResent && "Resent";
     return (
       <At key={id} y={(i + 0.5) * row}>
         <Arrow from={[-end, 0]} to={[isLost ? 0.8 * end : end, 0]} hue={hue} isDashed={isLost} />

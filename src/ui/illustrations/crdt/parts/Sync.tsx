@@ -8,8 +8,9 @@ export const SYNCS = [
   { name: "sync-to-a", question: 1, title: "n2 → n1", emblem: "delivery-truck" },
 ] as const;
 
-/** These match the options of all three questions. */
-const TIMES = ["never", "1.5 s", "2.5 s", "3.5 s"];
+/** Returns a short label for an option. Only the sync from B has one that repeats. */
+const timeOf = (question: number, option = 0): string =>
+  ["never", question === 1 ? "3 times" : "1.5 s", "2.5 s", "3.5 s"][option]!;
 
 interface SyncProps {
   readonly sync: (typeof SYNCS)[number];
@@ -29,12 +30,20 @@ export function Sync({ sync: { name, question, title, emblem }, isWide }: SyncPr
       <Panel {...area} />
       <Clickable subject={subject} {...area}>
         <Text y={13} text={`Sync ${title}`} size={isWide ? 16 : 13} />
-        <Emblem name={emblem} x={-28} y={36} size={22} />
-        <Text x={14} y={37} text={TIMES[option]!} size={17} hue={option > 0 ? "blue" : "gray"} />
+        <Emblem name={emblem} x={-33} y={36} size={22} />
+        <Text
+          x={14}
+          y={37}
+          text={timeOf(question, option)}
+          size={17}
+          hue={option > 0 ? "blue" : "gray"}
+        />
       </Clickable>
     </>
   );
 }
 
 export const describeSyncs = (plan: readonly number[]): string =>
-  SYNCS.map(({ title, question }) => `Sync ${title}: ${TIMES[plan[question] ?? 0]!}.`).join(" ");
+  SYNCS.map(({ title, question }) => `Sync ${title}: ${timeOf(question, plan[question])}.`).join(
+    " ",
+  );

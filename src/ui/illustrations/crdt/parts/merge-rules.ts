@@ -30,7 +30,7 @@ export const RULES: readonly Rule[] = [
   {
     name: "Keep the larger number",
     merge: Math.max,
-    moral: "Order and repeats never matter. It’s a CRDT!",
+    moral: "Order and repeats never matter.",
   },
 ];
 

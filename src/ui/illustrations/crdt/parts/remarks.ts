@@ -45,6 +45,9 @@ export function remarkOf(
   // In the final challenge, Alice adds a second milk, and only Bob can remove it.
   const isMilkGone = copy.items.some((one) => one.text === "milk" && one.count > 1 && one.isGone);
   if (isChallenge && isAlice && isMilkGone) return { text: "Where’s\nmy milk?", mood: "sad" };
+  if (isChallenge && !isAlice && unwanted !== null)
+    return { text: `Oh, c1\nneeds ${unwanted}.`, mood: "happy" };
+  if (unwanted !== null && replicas.length > 2) return worried("I was\ntoo early!");
   if (unwanted !== null)
     return !isChallenge && isAddedAgain(unwanted, id, replicas)
       ? { text: `Oh, ${isAlice ? "c2" : "c1"}\nneeds ${unwanted}.`, mood: "happy" }
