@@ -104,3 +104,21 @@ test("the hot key’s puzzle has the rings that its rules were tested with", () 
     ["320101132232012", [0, 2, 3, 1]],
   ]);
 });
+
+test("retiring four servers marks every key that moved and gives the fullest shelf", () => {
+  const script = [
+    "set nodes 6; set keys 16; set virtual 1; set churn off; set workload off",
+    ...["s2", "s4", "s5", "s6"].map((id, i) => `at ${1 + 2 * i}s client c1 leave ${id}`),
+  ].join("; ");
+  const { facts } = figureOf(play(scenario, script, 10), "retirees") as Illustration<Kitchen>;
+  expect(facts.keys.filter(({ moved }) => moved)).toHaveLength(6);
+  expect(facts).toMatchObject({ headline: { title: "9 keys" }, movedTwice: [] });
+});
+
+test("the tally says how many moves were wasted", () => {
+  const script = `set nodes 4; set keys 16; set virtual 1; set churn off; set workload off
+at 100ms client c1 leave s4; at 4s client c1 join s4; at 7s client c1 join s6`;
+  expect(figureOf(play(scenario, script, 10), "three-spares")).toMatchObject({
+    facts: { headline: { title: "5 moves", text: "2 wasted" } },
+  });
+});

@@ -135,6 +135,10 @@ interface Options {
   readonly name?: Illustration["name"];
   readonly copies?: number;
   readonly countsMoves?: boolean;
+  /** Whether a key stays marked as moved during later changes. */
+  readonly keepsMarks?: boolean;
+  /** Whether the headline gives the largest load while no keys are moving. */
+  readonly showsBusiest?: boolean;
   readonly hasBob?: boolean;
   /** Moves before this time, in µs, only set the scene and aren't counted. */
   readonly since?: number;
@@ -151,6 +155,8 @@ const kitchenOf = (
     spares = [],
     copies = 1,
     countsMoves = false,
+    keepsMarks = false,
+    showsBusiest = false,
     hasBob = false,
     since = 0,
     only = null,
@@ -170,7 +176,8 @@ const kitchenOf = (
       },
     },
     step(requests, _, world) {
-      if (!countsMoves || world.time < since || !isMenu(keysIn(world))) return requests;
+      if (!(countsMoves || keepsMarks) || world.time < since || !isMenu(keysIn(world)))
+        return requests;
       const trips = { ...requests.trips };
       for (const node of nodesIn(world))
         for (const key of Object.keys(storeOf(node)))
@@ -185,10 +192,16 @@ const kitchenOf = (
       const { points, keys, lookup } = ring;
       const hash = fingerprint(PIZZA) >>> 0;
       const { kept, headline } = stockIn(world, ring);
-      const movedTwice = Object.keys(trips).filter((key) => trips[key]!.length > 2);
+      const movedTwice = Object.keys(trips).filter((key) => countsMoves && trips[key]!.length > 2);
       const moves = Object.values(trips).reduce((sum, { length }) => sum + length - 1, 0);
       const latest = keys.filter(({ moved }) => moved).length;
-      const hasTally = latest > 0 && moves > latest && keys.every(({ open }) => !open);
+      const isSettled = keys.every(({ open }) => !open);
+      const hasTally = countsMoves && latest > 0 && moves > latest && isSettled;
+      const repeats = movedTwice.reduce((sum, key) => sum + trips[key]!.length - 2, 0);
+      const tally = { title: `${moves} moves`, text: repeats > 0 ? `${repeats} wasted` : "in all" };
+      const servers = serversIn(world, ring, spares);
+      const most = Math.max(...servers.map(({ count }) => count));
+      const busiest = { title: `${most} keys`, text: "fullest shelf" };
       const by = view.members.length;
       // A departure that only sets the scene isn't shown as a change.
       const isSetup = since > 0 && by < (changeIn(world).before?.members.length ?? 0);
@@ -201,9 +214,10 @@ const kitchenOf = (
           occupied: (ringIn(view) ?? []).map(({ at }) => ringPosition(at)),
           keys: keys.map((key) => {
             const stored = key.emblem && storeOf(world.node(key.node))[key.id];
-            return stored ? { ...key, emblem: emblemOf(key.id, stored.value) } : key;
+            const moved = key.moved || (keepsMarks && (trips[key.id]?.length ?? 0) > 1);
+            return { ...key, moved, ...(stored && { emblem: emblemOf(key.id, stored.value) }) };
           }),
-          headline: hasTally ? { title: `${moves} moves`, text: "in all" } : headline,
+          headline: hasTally ? tally : showsBusiest && isSettled ? busiest : headline,
           hasTally,
           formerOwners: tableOf(changeIn(world).before ?? view, keysIn(world)),
           wasted: wastedIn(world, ring),
@@ -217,7 +231,7 @@ const kitchenOf = (
           hasBob,
           only,
           spotlight: focus ? seatsOf(focus, view.virtual) : null,
-          servers: serversIn(world, ring, spares),
+          servers,
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
           replicas:
@@ -228,7 +242,7 @@ const kitchenOf = (
               : [],
           ...(isSetup && {
             keys: keys.map((key) => ({ ...key, moved: false })),
-            servers: serversIn(world, ring, spares).map((one) => ({ ...one, hasLeft: false })),
+            servers: servers.map((one) => ({ ...one, hasLeft: false })),
             headline: { title: `${keys.length} keys`, text: `${by} servers` },
           }),
         },
@@ -280,12 +294,15 @@ export const firstSteps = [
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
 ];
 export const withSpares = [
-  kitchenOf("three-spares", "Who has which recipe?", {
+  kitchenOf("three-spares", "Who should join first?", {
+    keepsMarks: true,
     spares: ["s4", "s5", "s6"],
     countsMoves: true,
     since: 3_900_000,
   }),
-  kitchenOf("retirees", "Who has which recipe?", {
+  kitchenOf("retirees", "Which two chefs should stay?", {
+    keepsMarks: true,
+    showsBusiest: true,
     spares: ["s1", "s2", "s3", "s4", "s5", "s6"],
   }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
@@ -295,6 +312,7 @@ export const withSpares = [
 export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });
 
 export const closeUps = [
+  kitchenOf("busiest", "Does everyone get a fair share?", { showsBusiest: true }),
   kitchenOf("one-server", "Who owns s3’s many little arcs?", { focus: "s3" }),
   kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
   fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),

@@ -3,7 +3,6 @@ import type { Kitchen } from "../../../protocols/consistent-hashing/kitchen.ts";
 import {
   color,
   EDGE,
-  hueOf,
   SCENERY,
   Text,
   useEnvironment,
@@ -65,7 +64,7 @@ function Picture({ facts, width, height }: PictureProps<Kitchen>) {
         {facts.servers
           .filter(({ seats }) => seats.length === 1)
           .map((server) => {
-            const { id, epoch, label, seats } = server;
+            const { id, label, seats } = server;
             const [cx, cy] = pointAt(seats[0]!);
             return (
               <g key={id}>
@@ -74,7 +73,7 @@ function Picture({ facts, width, height }: PictureProps<Kitchen>) {
                   cy={cy}
                   r={0.7 * rim}
                   strokeWidth={2}
-                  style={{ fill: color(hueOf(epoch)), stroke: EDGE }}
+                  style={{ fill: SCENERY.paper, stroke: EDGE }}
                 />
                 <g transform={`translate(${pointAt(seats[0]!, setback).join(" ")})`}>
                   <Chef

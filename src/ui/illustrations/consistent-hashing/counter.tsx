@@ -5,12 +5,12 @@ import {
   Arrow,
   At,
   Clickable,
-  EDGE,
   Emblem,
   Envelope,
   Link,
   Machine,
   Mark,
+  Panel,
   Person,
   SCENERY,
   Speech,
@@ -126,7 +126,7 @@ const summaryOf = ({ placement, headline: { title, text, severity } }: Counter):
 function Picture(props: Props) {
   const { facts, width, height } = props;
   const { nodeOf } = useEnvironment();
-  const { board, chef, top, bottom, front, person, font, xOf } = layOut(props);
+  const { board, chef, top, bottom, front, person, font, pitch, xOf } = layOut(props);
   const isWide = width > 500;
   return (
     <>
@@ -141,21 +141,20 @@ function Picture(props: Props) {
         style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
       <Text x={width / 2} y={12 + board / 2} text={summaryOf(facts)} size={font} />
-      <rect
-        x={6}
-        y={top}
-        width={width - 12}
-        height={bottom - top}
-        rx={10}
-        strokeWidth={2}
-        style={{ fill: SCENERY.sand, stroke: EDGE }}
-      />
       {facts.servers.map((server) => {
         const { id, isMember } = server;
         const count = facts.keys.filter(({ node }) => node === id).length;
         const isSpare = !isMember && count === 0;
         return (
           <g key={id}>
+            <Panel
+              x={xOf(id) - pitch / 2 + 2}
+              y={top}
+              width={pitch - 4}
+              height={bottom - top}
+              hue={isSpare || nodeOf(id)?.status === "crashed" ? "gray" : hueIn(facts, id)}
+              isDashed={isSpare}
+            />
             <At x={xOf(id)} y={top - chef / 2 - 12}>
               <Chef
                 server={server}

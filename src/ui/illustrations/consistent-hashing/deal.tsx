@@ -59,7 +59,7 @@ function Picture({ width, height }: PictureProps<null>) {
           />
           {hash % servers !== hash % BEFORE && (
             <At x={1.3 * font}>
-              <Moved size={2.6 * font} />
+              <Moved size={2.6 * font} isWasted={hash % servers < BEFORE} />
             </At>
           )}
         </At>

@@ -75,7 +75,7 @@ function Picture({ width, height }: PictureProps<null>) {
               <Text
                 x={isWide ? 0 : pitch}
                 y={-1.4 * font}
-                text="Red: needless moves"
+                text="Red: wasted moves"
                 hue="bad"
                 size={isWide ? 16 : 13}
               />

@@ -18,6 +18,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Board } from "./parts/Board.tsx";
+import { concerns } from "./parts/concerns.ts";
 import { Cook } from "./parts/Cook.tsx";
 import { Hats, VIRTUAL } from "./parts/Hats.tsx";
 import { Portrait } from "./parts/Portrait.tsx";
@@ -144,7 +145,7 @@ function Numbered({ facts, width, height, messages }: Props) {
 function Round({ facts, width, messages, deciding }: Props) {
   const layout = width > 500 ? WIDE : NARROW;
   const { radius, seats, shelves, shelvesEnd, cook, cooks, hats } = layout;
-  const { actionOn, dialFor, isChallenge, isForChild } = useEnvironment();
+  const { actionOn, dialFor, isChallenge, isForChild, you } = useEnvironment();
   const { servers } = facts;
   // Chefs with many seats stand beside their shelves, so the table moves over to keep its hats clear of them.
   const isAside =
@@ -153,9 +154,10 @@ function Round({ facts, width, messages, deciding }: Props) {
   // A retired server keeps its empty shelf only if it's the only one off the ring.
   const hasOneAway = servers.filter(({ isMember }) => !isMember).length === 1;
   const stocked = servers.filter(
-    ({ isMember, hasLeft, count }) => isMember || (hasLeft && hasOneAway) || count > 0,
+    ({ id, isMember, hasLeft, count }) =>
+      (isMember || (hasLeft && hasOneAway) || count > 0) && concerns(id, facts, you),
   );
-  const step = Math.min(76, (shelvesEnd - 10) / stocked.length);
+  const step = Math.min(stocked.length > 2 ? 76 : 130, (shelvesEnd - 10) / stocked.length);
   const seatOf = (id: string) => {
     const own = servers.find((one) => one.id === id)?.seats;
     return own?.length === 1 ? own[0] : undefined;
@@ -175,12 +177,13 @@ function Round({ facts, width, messages, deciding }: Props) {
   const transfers = messages.filter(
     ({ label, fate }) => label.startsWith("Transfer") && fate === "flying",
   );
-  // Servers also acknowledge empty transfers, which the picture leaves out.
+  // The picture leaves out acknowledgments of empty transfers, and any that could cover a “2×” badge.
   const acknowledgments = messages.filter(
     ({ from, to, label, fate }) =>
       label === "Received" &&
       fate === "flying" &&
       deciding === null &&
+      facts.movedTwice.length === 0 &&
       facts.keys.some(
         ({ id, node, moved, emblem }) =>
           emblem && moved && node === from && facts.formerOwners[id] === to,

@@ -43,7 +43,7 @@ function Picture({ facts, width, height }: PictureProps<Rush>) {
   const xOf = (server: number) => width * (0.14 + 0.24 * server);
   const depth = (cell * LIMIT) / PER_ROW;
   const more = facts.rings.find((ring) => ring.virtual > virtual)?.virtual;
-  const tally = `${virtual} per server, ${copies} ${copies > 1 ? "copies" : "copy"}`;
+  const tally = `${virtual} hat${virtual > 1 ? "s" : ""} each, ${copies} ${copies > 1 ? "copies" : "copy"}`;
   const offers = [
     { label: "Add virtual nodes", note: `${virtual} → ${more} per server`, upgrade: "hats" },
     { label: "Copy the pizza", note: `${copies} → ${copies + 1} copies`, upgrade: "copy" },

@@ -20,7 +20,7 @@ interface Remark {
 }
 
 /** Returns what Alice thinks of the kitchen while she has no request of her own. */
-function opinionOf(facts: Kitchen, isChallenge = false): Remark | null {
+export function opinionOf(facts: Kitchen, isChallenge = false): Remark | null {
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
   if (facts.lost.length > 0) return { text: "Those were\nGrandma’s!", mood: "sad", hue: "bad" };
   // Only the ring's picture has shelves.
@@ -31,6 +31,13 @@ function opinionOf(facts: Kitchen, isChallenge = false): Remark | null {
   // In the final challenge, few moves can still leave the load too uneven.
   if (facts.hasTally && !isChallenge && facts.servers.every(({ isMember }) => isMember))
     return { text: "Smooth moves!", mood: "happy", hue: "good" };
+  const isSettled = facts.keys.some(({ moved }) => moved) && facts.keys.every(({ open }) => !open);
+  if (isSettled && !facts.division) {
+    if (isChallenge) return { text: "Every recipe\nmade it!", mood: "happy", hue: "good" };
+    // Two exercises end with only two servers left.
+    if (facts.servers.filter(({ isMember }) => isMember).length === 2)
+      return { text: "It all fits.\nLet’s eat!", mood: "happy", hue: "good" };
+  }
   if (!pizza?.moved) return null;
   if (!facts.division && !isChallenge && facts.headline.severity !== "bad")
     return pizza.open ? null : { text: "That was quick!", mood: "happy", hue: "good" };

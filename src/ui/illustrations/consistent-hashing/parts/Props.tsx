@@ -29,7 +29,7 @@ export const GOAL = 6;
 /** With too many keys to draw as recipes, a server is overloaded above this many times its fair share. */
 const OVERLOAD = 1.25;
 
-export const fairShare = ({ keys, servers }: Stock) =>
+const fairShare = ({ keys, servers }: Stock) =>
   keys.length / (servers.filter(({ isMember }) => isMember).length || 1);
 /** Returns the most keys that a server can hold without being overloaded. */
 export const capacityOf = (facts: Stock) =>
@@ -163,7 +163,7 @@ export function Hat({
 /** Returns the mood of a chef who is awake. No one grins at a full shelf or at bad news. */
 export function moodOf(server: Server, facts: Stock, isChallenge = false) {
   const isWaiting = facts.keys.some(({ node, open }) => open && node === server.id);
-  const isFull = facts.keys[0]?.emblem && server.count === CAPACITY;
+  const isFull = facts.keys[0]?.emblem && server.count >= (isChallenge ? GOAL + 1 : CAPACITY);
   const isReshuffled = facts.keys.filter(({ moved }) => moved).length > 0.7 * facts.keys.length;
   if (isWaiting || isReshuffled || isOverloaded(server, facts, isChallenge)) return "worried";
   return isFull || facts.headline.severity === "bad" ? "neutral" : "happy";

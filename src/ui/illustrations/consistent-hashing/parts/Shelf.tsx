@@ -12,7 +12,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { Food } from "./Food.tsx";
-import { CAPACITY, capacityOf, fairShare, GOAL, isOverloaded } from "./Props.tsx";
+import { CAPACITY, capacityOf, GOAL, isOverloaded } from "./Props.tsx";
 
 interface ShelfProps {
   readonly server: Server;
@@ -23,7 +23,7 @@ interface ShelfProps {
   readonly isHidden: boolean;
 }
 
-/** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at a fair share. */
+/** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at the limit. */
 export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const { isChallenge, isForChild, nodeOf } = useEnvironment();
   const isDown = nodeOf(server.id)?.status === "crashed";
@@ -153,11 +153,6 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
             rx={3}
             style={{ fill: color(hue) }}
           />
-          <path
-            d={`M${lengthOf(fairShare(facts))} ${board} v-24`}
-            strokeWidth={2.5}
-            style={{ stroke: color("ink") }}
-          />
           <Explained
             as="Limit: a server whose bar passes this line is overloaded"
             forChild="Red line: more books than this is too many"
@@ -170,10 +165,10 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
           </Explained>
           {isWide && (
             <Text
-              x={lengthOf(fairShare(facts)) - 2}
-              anchor="start"
+              x={lengthOf(capacityOf(facts)) + 18}
+              anchor="end"
               y={board - 33}
-              text={`fair: ${Math.round(fairShare(facts))}`}
+              text={`max ${capacityOf(facts)}`}
               size={13}
             />
           )}

@@ -204,6 +204,16 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             />
           ),
       )}
+      {/* A faded plate gets an opaque base, so that the arcs and lines don't show through its food. */}
+      {plates.map(({ dish, track }) => {
+        const [cx, cy] = polar(dish.at, depthOf(track));
+        return (
+          dish.emblem &&
+          !isLit(dish.at) && (
+            <circle key={dish.id} {...{ cx, cy }} r={plate / 2} style={{ fill: SCENERY.paper }} />
+          )
+        );
+      })}
       {plates.map(({ dish, track }, i) => (
         <At
           key={dish.id}
