@@ -76,3 +76,11 @@ test.each([
   const run = play(scenario, `latency all 100ms; ${moves}`, 9);
   expect(figureOf(run, id)).toMatchObject({ facts: { shortfall } });
 });
+
+test.each([
+  [2.3, true],
+  [2.05, false],
+])("the rent is late only if n5 crashes after its OK: %s s", (seconds, isLate) => {
+  const script = `latency all 100ms; at 1.5s crash n6; at 2s fire n4 leaderTimeout; at ${seconds}s crash n5`;
+  expect(figureOf(play(scenario, script, 4.3), "ask-twice")).toMatchObject({ facts: { isLate } });
+});

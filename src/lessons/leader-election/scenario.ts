@@ -71,7 +71,7 @@ function variantOf({ algorithm, nodes, seats }: Choices, seed: Seed) {
     childNames: {
       ...(count === 6 && ANIMALS),
       $900: "Ball",
-      "Another way to elect: pass IDs around a ring": "Another way: pass cards around a circle",
+      "The ring algorithm: pass IDs clockwise": "Another way: pass cards around a circle",
       down: "asleep",
       OK: "I’m awake!",
       forwarded: "passed on",

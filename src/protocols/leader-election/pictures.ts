@@ -56,6 +56,8 @@ export interface Towers {
   readonly carried: Readonly<Record<NodeId, number>>;
   /** In an exercise, says how an outcome that resembles the goal falls short of it. */
   readonly shortfall?: string | null;
+  /** In an exercise, says whether the learner stalled the election, which makes the rent late. */
+  readonly isLate?: boolean;
 }
 
 const RENT_TITLE = "Maya’s bank needs exactly one leader";
@@ -133,18 +135,20 @@ const rentTowers = defineChecks<typeof logEvents, ElectionMessage>().defineMetri
   figure: (state, world) => towersOf(world, "rent", RENT_TITLE, NO_COUNTS, state),
 });
 
-/** Creates an exercise's towers. `shortfallOf` gets the IDs of the acting leaders. */
+/** Creates an exercise's towers. `outcomeOf` gets the IDs of the acting leaders. */
 const goalTowers = (
   id: string,
-  shortfallOf: (leaders: readonly NodeId[], setbacks: Towers["setbacks"]) => string | null,
+  outcomeOf: (
+    leaders: readonly NodeId[],
+    setbacks: Towers["setbacks"],
+  ) => Pick<Towers, "shortfall" | "isLate">,
 ): typeof rentTowers => ({
   ...rentTowers,
   id,
   figure(setbacks, world) {
     const picture = towersOf(world, "rent", RENT_TITLE, NO_COUNTS, setbacks);
     const leaders = membersOf(world).flatMap((one) => (one.state === "leader" ? one.id : []));
-    const shortfall = shortfallOf(leaders, setbacks);
-    return picture && { ...picture, facts: { ...picture.facts, shortfall } };
+    return picture && { ...picture, facts: { ...picture.facts, ...outcomeOf(leaders, setbacks) } };
   },
 });
 
@@ -187,10 +191,14 @@ export const towers = [
   gridMetric("grid", null),
   gridMetric("grid-goal", 15),
   rentTowers,
-  goalTowers("ask-twice", (leaders, setbacks) =>
-    leaders.includes("n4") && setbacks["n4"] !== "silenced" ? "n4 won on its first try" : null,
-  ),
-  goalTowers("three-crowns", ({ length }) => (length === 2 ? "Only 2 of 3 crowns" : null)),
+  goalTowers("ask-twice", (leaders, setbacks) => {
+    if (!leaders.includes("n4")) return { shortfall: null };
+    const isLate = setbacks["n4"] === "silenced";
+    return { isLate, shortfall: isLate ? null : "n4 won on its first try" };
+  }),
+  goalTowers("three-crowns", ({ length }) => ({
+    shortfall: length === 2 ? "Only 2 of 3 crowns" : null,
+  })),
   towersMetric("sent", "cost", "What does the election cost?"),
   towersMetric("support", "votes", "What if every payment needed a majority?"),
 ];
@@ -264,7 +272,7 @@ export const track = defineChecks<typeof logEvents, ElectionMessage>().defineMet
       ? {
           type: "illustration",
           name: "leader-election/track",
-          title: "Another way to elect: pass IDs around a ring",
+          title: "The ring algorithm: pass IDs clockwise",
           facts: { ...state, members: membersOf(world), rent: RENT },
         }
       : null,

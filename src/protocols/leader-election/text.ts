@@ -91,7 +91,7 @@ export const rules: readonly Rule[] = [
     label: "replace a lower ID",
     eli5: "After you throw away a card, you write your own. Without this rule, there may be no card left to pass.",
     expert:
-      "On the ring, a node that isn’t taking part yet sends its own ID in place of a lower one. Without this rule, an election dies unless the highest node starts it.",
+      "On the ring, a node that isn’t a participant yet sends its own ID in place of a lower one. Without this rule, an election dies unless the highest node starts it.",
     source: RING,
     realWorld:
       "A Token Ring adapter that competes to be the active monitor answers a lower address by sending its own claim (IEEE 802.5).",

@@ -14,7 +14,14 @@ import {
 } from "../kit/index.ts";
 import { Cables } from "./parts/Cables.tsx";
 import { Grumble } from "./parts/Grumble.tsx";
-import { describeMembers, isElecting, leadersOf, viewerOf } from "./parts/members.ts";
+import {
+  describeMembers,
+  headroomOf,
+  isElecting,
+  isOutdated,
+  leadersOf,
+  viewerOf,
+} from "./parts/members.ts";
 import { Payments } from "./parts/Payments.tsx";
 import { Stakes } from "./parts/Stakes.tsx";
 import { Cost } from "./parts/Tallies.tsx";
@@ -86,7 +93,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Cables
           split={split}
           ids={ids}
-          messages={seen}
+          messages={seen.filter((message) => !isOutdated(message, members))}
           slow={facts.slow}
           xOf={xOf}
           floor={floor + 7}
@@ -101,7 +108,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           isElecting={isElecting(members)}
           crownOf={({ id, rank }) => [
             xOf(ids.indexOf(id)) - (isWide ? 28 : 17),
-            floor - base - rank * shelf - (isWide ? 62 : 37),
+            floor - base - rank * shelf - (1.24 - headroomOf(rank)) * (isWide ? 50 : 30),
           ]}
           isWide={isWide}
         />
@@ -121,10 +128,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             leadersOf(members).length === 0 &&
             members.some(({ leader }) => leader === member.id) && (
               <At
-                x={isWide ? -40 : -23}
-                y={-base - member.rank * shelf - (isWide ? 14 : 9)}
-                rotate={-115}
-                opacity={0.75}
+                x={isWide ? -43 : -25}
+                y={-base - member.rank * shelf - (isWide ? 11 : 7)}
+                rotate={-30}
               >
                 <Crown size={isWide ? 32 : 19} />
               </At>
@@ -145,6 +151,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isHigh
             isElecting={isElecting(members)}
             shortfall={isForChild ? null : facts.shortfall}
+            mishap={facts.isLate && !isForChild ? "Paid late: $50 fee!" : null}
             isStuck={
               facts.isDeadlocked ||
               (focus === "votes" && !isAnnouncing && leadersOf(members).length > 1)

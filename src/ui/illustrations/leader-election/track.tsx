@@ -19,7 +19,14 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Card, Comparison } from "./parts/Cards.tsx";
-import { describeMembers, hueOfRank, leadersOf, rankIn, viewerOf } from "./parts/members.ts";
+import {
+  describeMembers,
+  hasWrongLeader,
+  hueOfRank,
+  leadersOf,
+  rankIn,
+  viewerOf,
+} from "./parts/members.ts";
 import { Moves } from "./parts/Moves.tsx";
 import { Bars, Hops, Rules } from "./parts/Notice.tsx";
 import { Race } from "./parts/Race.tsx";
@@ -74,7 +81,7 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
   const font = isWide ? 19 : 13;
   const noun = facts.messages === 1 ? "message" : "messages";
   const goal = facts.goal ? `${isWide ? "\n" : " "}(goal: ${facts.goal})` : "";
-  const total = `${facts.messages} ${isWide ? `Election\n${noun}` : noun}${goal}`;
+  const total = `${facts.messages} ${isWide && !goal ? `Election\n${noun}` : noun}${goal}`;
   const ballot = isForChild ? "card" : "ID";
   const lost = members.find(({ id }) => trips[id]?.fate === "lost");
   const isWhole = members.every(({ state }) => state !== "down");
@@ -243,6 +250,7 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
           rent={rent}
           isBrief={!isWide}
           isStuck={isStuck}
+          mishap={hasWrongLeader(members) && !isForChild ? "Wrong leader!" : null}
           isHidden={deciding !== null}
         />
       </At>

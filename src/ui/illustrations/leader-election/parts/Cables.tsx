@@ -38,8 +38,16 @@ interface CablesProps {
 
 function styleOf({ label }: Traveler): { text: string; hue: Hue } {
   if (label === "OK") return { text: label, hue: "good" };
-  return { text: label.startsWith("election") ? "Election" : label, hue: hueOfRank(rankIn(label)) };
+  return {
+    text: label.startsWith("election") ? "Election" : "Coordinator",
+    hue: hueOfRank(rankIn(label)),
+  };
 }
+
+const CHILD_KEY: Readonly<Record<string, string>> = {
+  Election: "Awake?",
+  Coordinator: "New captain",
+};
 
 /** Each kind of message has one symbol, which the key under the cables names. */
 export function Glyph({ text, hue, size }: ReturnType<typeof styleOf> & { readonly size: number }) {
@@ -153,7 +161,7 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
     drawn.every(
       ({ message, text, quote }) =>
         message.from === drawn[0]!.message.from &&
-        !text.includes("leads") &&
+        text !== "Coordinator" &&
         quote[1] < floor + 0.55 * depth,
     ) &&
     (kinds.length < 2 || Math.abs(kinds[0]!.quote[0] - kinds[1]!.quote[0]) > 104);
@@ -179,7 +187,6 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
           style={{ fill: "none", stroke: FAINT }}
         />
       ))}
-      {!isCuttable && links}
       <g pointerEvents="none">
         {flying
           // A slow heartbeat would hide behind a message that shares its cable.
@@ -193,9 +200,9 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
               <Explained
                 key={id}
                 as="Heartbeat: the leader’s “I’m alive” message"
-                forChild="Dot: the captain says, “I’m still here!”"
+                forChild="Heart: the captain says, “I’m still here!”"
               >
-                <circle cx={x} cy={y} r={5} style={{ fill: color("warning") }} />
+                <Emblem name="green-heart" x={x} y={y} size={1.7 * size} />
               </Explained>
             );
           })}
@@ -209,6 +216,9 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
             isDashed={message.fate === "lost"}
           />
         ))}
+      </g>
+      {!isCuttable && links}
+      <g pointerEvents="none">
         {shown.map(({ message: { id, fate, to }, isBlocked, side, text, hue, x, y }) => (
           <At key={id} x={x} y={y}>
             {fate === "lost" ? (
@@ -270,7 +280,7 @@ export function Cables({ ids, messages, slow, xOf, floor, depth, size, split }: 
                 <Text
                   x={(i === 0 ? 1.3 : -1.3) * size}
                   anchor={i === 0 ? "start" : "end"}
-                  text={isForChild && text === "Election" ? "Awake?" : text}
+                  text={(isForChild && CHILD_KEY[text]) || text}
                   size={isWide ? 19 : 13}
                 />
               </At>

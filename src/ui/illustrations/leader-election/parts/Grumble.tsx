@@ -1,5 +1,6 @@
 import type { Member, Setback } from "../../../../protocols/leader-election/pictures.ts";
 import { Bubble, useEnvironment } from "../../kit/index.ts";
+import { headroomOf } from "./members.ts";
 
 interface GrumbleProps {
   readonly member: Member;
@@ -15,10 +16,20 @@ export function Grumble({ member: { rank, state }, setback, isWide }: GrumblePro
   if (rank < (isWide ? 3 : 4) || state === "down") return null;
   if (setback === "deposed")
     return (
-      <Bubble y={-mascot} text={isWide && !isForChild ? "Hmph. Bully!" : "Hmph!"} size={size} />
+      <Bubble
+        x={-0.5 * mascot}
+        y={-0.72 * mascot}
+        side="left"
+        text={isWide && !isForChild ? "Hmph. Bully!" : "Hmph!"}
+        size={size}
+      />
     );
   if (setback !== "silenced" || state !== "leader" || rank > 4) return null;
   return (
-    <Bubble y={-1.5 * mascot} text={isWide ? "Fine, I’ll do it myself." : "Finally!"} size={size} />
+    <Bubble
+      y={-(1.5 - headroomOf(rank)) * mascot}
+      text={isWide ? "Fine, I’ll do it myself." : "Finally!"}
+      size={size}
+    />
   );
 }

@@ -1,6 +1,6 @@
 /** The notice board next to the ring, 184 units wide from the origin. */
 import type { Track } from "../../../../protocols/leader-election/pictures.ts";
-import { Arrow, At, color, Crown, Emblem, Panel, Text } from "../../kit/index.ts";
+import { Arrow, At, color, Crown, Emblem, Envelope, Panel, Text } from "../../kit/index.ts";
 import { hueOfRank } from "./members.ts";
 
 const WIDTH = 184;
@@ -65,7 +65,7 @@ export function Bars({ facts: { members, messages } }: { readonly facts: Track }
   );
 }
 
-/** Draws an arrow for each hop of each ID. There's room for six IDs. */
+/** Draws an envelope for each hop of each ID. There's room for six IDs. */
 export function Hops({ facts: { members, trips } }: { readonly facts: Track }) {
   return (
     <>
@@ -74,13 +74,7 @@ export function Hops({ facts: { members, trips } }: { readonly facts: Track }) {
         <At key={id} y={28 * rank - 6}>
           <Text x={9} anchor="start" text={`ID ${rank}`} />
           {Array.from({ length: Math.min(members.length, trips[id]?.hops ?? 0) }, (_, i) => (
-            <Arrow
-              key={i}
-              from={[44 + 22.5 * i, 0]}
-              to={[63 + 22.5 * i, 0]}
-              width={4}
-              hue={hueOfRank(rank)}
-            />
+            <Envelope key={i} x={54 + 22.5 * i} size={20} hue={hueOfRank(rank)} />
           ))}
         </At>
       ))}

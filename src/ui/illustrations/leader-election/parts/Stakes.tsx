@@ -1,16 +1,6 @@
 import type { Member } from "../../../../protocols/leader-election/pictures.ts";
-import {
-  At,
-  Bubble,
-  Chip,
-  EDGE,
-  Emblem,
-  Person,
-  SCENERY,
-  Text,
-  tint,
-  useEnvironment,
-} from "../../kit/index.ts";
+import { At, Chip, EDGE, Emblem, Person, SCENERY, tint, useEnvironment } from "../../kit/index.ts";
+import { Landlord } from "./Landlord.tsx";
 import { Bill, BILL_WIDTH } from "./Payments.tsx";
 
 interface StakesProps {
@@ -28,11 +18,14 @@ interface StakesProps {
   readonly isHidden: boolean;
   /** Replaces the verdict when the learner has missed an exercise's goal. */
   readonly shortfall?: string | null | undefined;
+  /** Replaces the verdict when the rent is paid once, but something still went wrong. */
+  readonly mishap?: string | null;
 }
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
 export function Stakes(props: StakesProps) {
-  const { leaders, rent, isBrief, isHigh, isElecting, isStuck, isHidden, shortfall } = props;
+  const { leaders, rent, isBrief, isHigh, isElecting, isStuck, isHidden, shortfall, mishap } =
+    props;
   const { isForChild, isCut, isChallenge } = useEnvironment();
   const payers = isHidden ? [] : leaders;
   const count = payers.length;
@@ -52,12 +45,13 @@ export function Stakes(props: StakesProps) {
           isHigh ? "One leader pays" : `Maya pays $${rent}`,
         ][count] ??
         `${isSplit ? "Split brain: Maya pays" : isHigh ? `${count} leaders would pay` : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
-  const verdict = shortfall ?? outcome;
+  const verdict = mishap ?? shortfall ?? outcome;
+  const isFine = count === 1 && !mishap;
   // A ring starts without a leader, so that isn't a failure until its election is stuck.
   const isPending = count === 0 && !isStuck && (!isHigh || isForChild || isElecting);
-  const hue = isHidden ? "gray" : isPending || shortfall ? "warning" : count === 1 ? "good" : "bad";
+  const hue = isHidden ? "gray" : isPending || shortfall ? "warning" : isFine ? "good" : "bad";
   const look = hue === "good" || hue === "bad" ? "solid" : "soft";
-  const mood = isPending || (isHidden && !isStuck) ? "worried" : count === 1 ? "happy" : "sad";
+  const mood = isPending || (isHidden && !isStuck) ? "worried" : isFine ? "happy" : "sad";
   const isCrowded = count > 3;
   const billWidth =
     BILL_WIDTH + 8 * Math.max(0, ...leaders.map(({ rank }) => String(rank).length - 1));
@@ -130,11 +124,9 @@ export function Stakes(props: StakesProps) {
           )}
         </At>
       ))}
-      {isSplit && !isForChild && isChallenge && (
+      {isChallenge && !isForChild && (
         <At x={222} y={74}>
-          <Emblem name="partying-face" size={50} />
-          <Text y={35} text="Landlord" size={13} />
-          <Bubble x={27} y={-16} side="right" text="Ka-ching!" size={16} />
+          <Landlord isPaidTwice={count > 1} />
         </At>
       )}
       <Chip

@@ -8,7 +8,7 @@ interface TallyProps {
   readonly isWide: boolean;
 }
 
-/** Draws a row of envelopes for each node's `Election` messages, and adds up all the messages. */
+/** Draws a row of envelopes for each node that has sent `Election` messages, and adds up all the messages. */
 export function Cost({ facts: { members, carried, messages, replies }, isWide }: TallyProps) {
   const elections = Object.values(carried).reduce((sum, count) => sum + count, 0);
   const terms = [
@@ -27,19 +27,21 @@ export function Cost({ facts: { members, carried, messages, replies }, isWide }:
         }
         size={size}
       />
-      {members.slice(0, -1).map(({ id, rank }, i) => (
-        <At key={id} y={14 + (i + 1) * row}>
-          <Text anchor="start" text={id} size={size} />
-          {Array.from({ length: Math.min(members.length, carried[id] ?? 0) }, (_, j) => (
-            <Envelope
-              key={j}
-              x={2.6 * size + j * 1.35 * row}
-              size={1.15 * row}
-              hue={hueOfRank(rank)}
-            />
-          ))}
-        </At>
-      ))}
+      {members
+        .filter(({ id }) => carried[id])
+        .map(({ id, rank }, i) => (
+          <At key={id} y={14 + (i + 1) * row}>
+            <Text anchor="start" text={id} size={size} />
+            {Array.from({ length: Math.min(members.length, carried[id] ?? 0) }, (_, j) => (
+              <Envelope
+                key={j}
+                x={2.6 * size + j * 1.35 * row}
+                size={1.15 * row}
+                hue={hueOfRank(rank)}
+              />
+            ))}
+          </At>
+        ))}
     </>
   );
 }

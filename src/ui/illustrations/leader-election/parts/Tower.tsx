@@ -16,7 +16,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { hueOfRank, mascotOf, rankIn, statusOf } from "./members.ts";
+import { headroomOf, hueOfRank, mascotOf, rankIn, statusOf } from "./members.ts";
 
 interface TowerProps {
   readonly member: Member;
@@ -36,6 +36,7 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
   const { id, rank, state } = member;
   const isWide = width > 70;
   const isDown = state === "down" && !isHidden;
+  const isUpsideDown = isDown && !isForChild;
   const hue = isDown ? "gray" : hueOfRank(rank);
   const [base, mascot] = isWide ? [54, 50] : [50, 30];
   // The base has the color of the leader that this node follows.
@@ -113,14 +114,14 @@ export function Tower({ member, width, height, time, isHidden }: TowerProps) {
         weight={560}
       />
       <At
-        y={-height - 0.46 * mascot}
+        y={-height - (0.46 - (isUpsideDown ? headroomOf(rank) : 0)) * mascot}
         opacity={isDown ? 0.55 : 1}
-        rotate={isDown && !isForChild ? 180 : 0}
+        rotate={isUpsideDown ? 180 : 0}
       >
         <Emblem name={mascotOf(rank) ?? "robot"} size={mascot} />
       </At>
       {state === "leader" && !isHidden && (
-        <Crown y={-height - 1.15 * mascot} size={0.85 * mascot} />
+        <Crown y={-height - (1.15 - headroomOf(rank)) * mascot} size={0.85 * mascot} />
       )}
       {isDown &&
         (isForChild ? (

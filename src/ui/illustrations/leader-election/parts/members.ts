@@ -1,11 +1,14 @@
 /** How a node looks, and what it says about itself, in both pictures. */
 import type { Member } from "../../../../protocols/leader-election/pictures.ts";
-import { hueOf, type Hue } from "../../kit/index.ts";
+import { hueOf, type Hue, type Traveler } from "../../kit/index.ts";
 
 const MASCOTS = ["ant", "frog", "cat", "pig", "cow", "camel"];
 const HUES: readonly Hue[] = ["brown", "lime", "cyan", "purple", "blue", "orange"];
 
 export const mascotOf = (rank: number): string | undefined => MASCOTS[rank - 1];
+
+/** Returns the fraction of a mascot's emblem that is empty above it. Only the pig is that short. */
+export const headroomOf = (rank: number): number => (mascotOf(rank) === "pig" ? 0.2 : 0);
 
 export const hueOfRank = (rank: number): Hue => HUES[rank - 1] ?? hueOf(rank - 1);
 
@@ -42,3 +45,19 @@ export const describeMembers = (members: readonly Member[]): string =>
 export const isElecting = (members: readonly Pick<Member, "state">[]): boolean =>
   members.some(({ state }) => state === "candidate") &&
   members.every(({ state }) => state !== "leader");
+
+/** Returns whether the only leader has a lower ID than another running node. */
+export function hasWrongLeader(members: readonly Member[]): boolean {
+  const [leader, rival] = leadersOf(members);
+  if (!leader || rival) return false;
+  return members.some(({ rank, state }) => state !== "down" && rank > leader.rank);
+}
+
+/** Returns whether a message is a delivered announcement that its receiver no longer believes. */
+export const isOutdated = (
+  { fate, label, to }: Pick<Traveler, "fate" | "label" | "to">,
+  members: readonly Member[],
+): boolean =>
+  fate === "arrived" &&
+  label.endsWith("leads") &&
+  members.some(({ id, leader }) => id === to && label !== `${leader} leads`);
