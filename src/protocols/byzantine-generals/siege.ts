@@ -240,6 +240,8 @@ export interface Reports {
   readonly branches: readonly Branch[];
   readonly traitors: readonly NodeId[];
   readonly obeys: Plan | null;
+  /** What the whole army decided. */
+  readonly army: Siege;
 }
 
 /** Shows the first loyal lieutenant's two levels of majorities in OM(2). */
@@ -265,6 +267,7 @@ export const reportTree = figureMetric("tree", (world): Illustration<Reports> | 
       order: { from: commander, plan: tree.heard },
       branches,
       obeys,
+      army: siegeIn(world),
       traitors: world.nodes.flatMap(({ spec, traitor }) => (traitor === null ? [] : spec.id)),
     },
   };

@@ -13,17 +13,8 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Decision } from "./parts/Decision.tsx";
-import {
-  City,
-  HUES,
-  Officer,
-  Seal,
-  SecondSeal,
-  Token,
-  Troops,
-  VERDICTS,
-  Village,
-} from "./parts/Props.tsx";
+import { Letter } from "./parts/Letter.tsx";
+import { City, HUES, Officer, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 import { inFlight, planIn } from "./parts/trips.ts";
 
 /** `spread` is the distance between the generals, and `props` is the scenery's scale. */
@@ -105,17 +96,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
               width={2}
             />
             <At x={(xOf(i) + xOf(1)) / 2} y={row}>
-              <Token plan={plan} size={token} />
-              {isSigned && (
-                <Seal
-                  isBroken={isForged === true}
-                  x={0.4 * token}
-                  y={0.5 * token}
-                  size={0.75 * token}
+              {isSigned ? (
+                <Letter
+                  plan={plan}
+                  isForged={isForged === true}
+                  forwarder={null}
+                  size={0.8 * token}
                 />
-              )}
-              {isSigned && from !== commander.id && (
-                <SecondSeal id={from} x={-0.4 * token} y={0.5 * token} size={0.65 * token} />
+              ) : (
+                <Token plan={plan} size={token} />
               )}
               <Chip
                 y={-0.5 * token - 14}

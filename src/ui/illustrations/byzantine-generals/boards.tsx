@@ -78,9 +78,8 @@ function Picture({
       {rows.map(({ id, votes, obeys }, i) => {
         const { plan, count } = tallyOf(votes);
         const isCounted = about ? votes.every((vote) => vote.plan) : obeys !== null;
-        // The votes that matter are in the column that differs, or else in the majority.
-        const standsOut = (k: number) =>
-          differs.includes(true) ? differs[k] : !isCounted || votes[k]!.plan === plan;
+        // If a column differs, its votes are larger than the rest.
+        const shareOf = (k: number) => (differs[k] ? 0.76 : differs.includes(true) ? 0.42 : 0.6);
         const mood = outcome !== "split" ? "neutral" : obeys === "attack" ? "sad" : "worried";
         return (
           <At key={id} y={top + pitch * (i + 0.5)}>
@@ -104,7 +103,7 @@ function Picture({
                 key={vote.from}
                 x={xOf(k)}
                 plan={vote.plan}
-                size={(standsOut(k) ? 0.76 : 0.42) * Math.min(cell, pitch)}
+                size={shareOf(k) * Math.min(cell, pitch)}
               />
             ))}
             {isCounted && isWide && (

@@ -3,6 +3,7 @@ import type { Frame, Vote } from "../../../protocols/byzantine-generals/siege.ts
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   Crown,
@@ -26,14 +27,27 @@ interface WorldProps {
   readonly facts: Frame;
   readonly votes: readonly Vote[];
   readonly isReal: boolean;
+  /** Whether the witness hears the same in both worlds, or null until the votes are in. */
+  readonly isFramed: boolean | null;
 }
 
-function World({ facts: { commander, lieutenants, witness }, votes, isReal }: WorldProps) {
+function World({
+  facts: { commander, lieutenants, witness },
+  votes,
+  isReal,
+  isFramed,
+}: WorldProps) {
   const placeOf = (i: number): Point => [116 * i - 58, 152];
   const report = votes[1 - witness]?.plan;
   return (
     <>
-      <Officer id={commander.id} y={68} size={48} mood="neutral" hasHorns={isReal} />
+      <Officer
+        id={commander.id}
+        y={68}
+        size={48}
+        mood={!isReal || isFramed === null ? "neutral" : isFramed ? "happy" : "sad"}
+        hasHorns={isReal}
+      />
       <Crown y={41} size={18} />
       {report && (
         <Arrow from={placeOf(1 - witness)} to={placeOf(witness)} gap={26} hue={HUES[report]} />
@@ -42,8 +56,10 @@ function World({ facts: { commander, lieutenants, witness }, votes, isReal }: Wo
       {lieutenants.slice(0, 2).map(({ id, votes: own }, i) => {
         const order = isReal ? own[i]?.plan : TARGET[witness];
         const [x, y] = placeOf(i);
+        // The witness has the same doubts in both worlds, but only the real one has an innocent suspect.
+        const mood = !isFramed ? "neutral" : i === witness ? "worried" : isReal ? "sad" : "happy";
         const officer = (
-          <Officer id={id} size={44} mood="neutral" hasHorns={!isReal && i !== witness} />
+          <Officer id={id} size={44} mood={mood} hasHorns={!isReal && i !== witness} />
         );
         return (
           <g key={id}>
@@ -92,7 +108,9 @@ function Picture({ facts, width, height, deciding }: PictureProps<Frame>) {
     from,
     plan: lieutenants[witness]!.votes.find((vote) => vote.from === from)?.plan ?? null,
   }));
-  const isSame = votes.every(({ plan }, i) => plan === TARGET[i]);
+  const isFramed = votes.some(({ plan }) => plan === null)
+    ? null
+    : votes.every(({ plan }, i) => plan === TARGET[i]);
   return (
     <g>
       <Panel x={2} y={2} width={width / 2 - 5} height={height - 4} isDashed />
@@ -106,21 +124,24 @@ function Picture({ facts, width, height, deciding }: PictureProps<Frame>) {
       />
       <At x={0.25 * width} scale={scale}>
         <Text y={18} text={`If ${victim} were lying`} />
-        <World facts={facts} votes={target} isReal={false} />
+        <World facts={facts} votes={target} isReal={false} isFramed={isFramed} />
       </At>
-      {votes.every(({ plan }) => plan !== null) && (
+      {isFramed !== null && (
         <Chip
           x={width / 2}
           y={0.83 * height}
-          text={isSame ? "Framed!" : "Different"}
-          hue={isSame ? "good" : "bad"}
+          text={isFramed ? "Framed!" : "Different"}
+          hue={isFramed ? "good" : "bad"}
           look="solid"
           size={13 * scale}
         />
       )}
       <At x={0.75 * width} scale={scale}>
         <Text y={18} text="What you really do" />
-        <World facts={facts} votes={votes} isReal />
+        <World facts={facts} votes={votes} isReal isFramed={isFramed} />
+        {isFramed !== null && width > 500 && (
+          <Bubble x={26} y={62} side="right" text={isFramed ? "Mwahaha!" : "Curses!"} size={13} />
+        )}
         {deciding !== null && (
           <Token choices={CHOICES} x={32} y={50} width={44} height={44}>
             <Order plan="attack" x={54} y={72} size={34} />

@@ -77,8 +77,9 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
       {outcome && (
         <Chip
           {...VERDICTS[outcome]}
-          x={width - Math.max(46, 72 * props)}
-          y={ground - 104 * props}
+          {...(outcome === "safe"
+            ? { x: Math.max(38, 60 * props), y: ground - 62 * props - 14 }
+            : { x: width - Math.max(46, 72 * props), y: ground - 104 * props })}
           look="solid"
           size={isWide ? 15 : 13}
         />

@@ -98,10 +98,17 @@ function Picture({ facts: { ids }, width, height }: PictureProps<Puppets>) {
       <Chip
         x={width / 2}
         y={floor + 0.045 * height + 1}
-        text="…if 6 puppets could beat 2."
+        text="But 3 can’t beat 1, so 6 can’t beat 2."
+        hue="bad"
+        look="solid"
         size={font}
       />
-      <Chip x={width / 2} y={0.065 * height} text="3 generals could beat 1 traitor…" size={font} />
+      <Chip
+        x={width / 2}
+        y={0.065 * height}
+        text="If 6 could beat 2 traitors, 3 could beat 1."
+        size={font}
+      />
       <ExampleTag x={66} y={height - 17} size={13} />
     </g>
   );

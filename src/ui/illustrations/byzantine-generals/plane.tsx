@@ -53,8 +53,8 @@ function Picture({
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
-      {[0.3, 0.85, 0.2].map((x, i) => (
-        <At key={x} x={x * width} y={(i === 0 ? 0.14 : 0.9) * height} scale={scale}>
+      {[0.85, 0.2].map((x) => (
+        <At key={x} x={x * width} y={0.9 * height} scale={scale}>
           <path d={CLOUD} style={{ fill: `light-dark(${SURFACE}, ${SCENERY.metal})` }} />
         </At>
       ))}
@@ -193,7 +193,6 @@ function Picture({
           size={scale < 1 ? 13 : 16}
         />
       )}
-      <Text x={width / 2} y={height - 14} text="Attack means climb, and retreat means dive." />
     </g>
   );
 }

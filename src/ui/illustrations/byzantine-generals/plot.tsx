@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   Crown,
-  Panel,
   SCENERY,
   Scenery,
   Text,
@@ -12,6 +11,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Balance } from "./parts/Balance.tsx";
+import { Battle } from "./parts/Battle.tsx";
 import { Decision } from "./parts/Decision.tsx";
 import { Envelope, useDrafts } from "./parts/Envelope.tsx";
 import { HUES, Officer, Token } from "./parts/Props.tsx";
@@ -44,7 +44,7 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
-      <Panel x={4} y={4} width={width - 8} height={2 * pitch + 8} hue="gray" />
+      <Scenery width={width} height={2 * pitch + 12} rx={12} fill={SCENERY.wood} />
       {[commander, lieutenants.at(-1)!].map(({ id: from, isTraitor }, row) => (
         <At key={from} y={8 + pitch * (row + 0.5)}>
           <At x={left / 2 + 4}>
@@ -81,7 +81,12 @@ function Picture({ facts, width, height }: PictureProps<Siege>) {
           })}
         </At>
       ))}
-      <Text x={left / 2} y={pivot - 10} text={"A tie means\n“retreat.”"} size={font} />
+      <Text x={left / 2} y={2 * pitch + 54} text={"A tie means\n“retreat.”"} size={font} />
+      {isWide && (
+        <At x={left / 2 + 8} y={height - 46}>
+          <Battle facts={facts} />
+        </At>
+      )}
       {loyal.map((general, i) => {
         const { id, votes, obeys } = general;
         const mood = outcome !== "split" ? "neutral" : obeys === "attack" ? "sad" : "worried";

@@ -9,22 +9,18 @@ import {
   Explained,
   SCENERY,
   Scenery,
-  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
 import { Balance } from "./parts/Balance.tsx";
+import { Battle } from "./parts/Battle.tsx";
 import { HUES, Officer, Token as Order } from "./parts/Props.tsx";
 import { planIn } from "./parts/trips.ts";
 
-function Picture({
-  facts: { commander, lieutenants, about },
-  width,
-  height,
-  messages,
-}: PictureProps<Siege>) {
+function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
+  const { commander, lieutenants, about } = facts;
   const { isForChild } = useEnvironment();
   const scale = width > 500 ? 1.5 : 1;
   const liar = lieutenants.at(-1)!;
@@ -59,8 +55,10 @@ function Picture({
         text={commander.id}
         hue={commander.isTraitor ? "bad" : "gray"}
       />
-      {!isForChild && (
-        <Text x={0.14 * width} y={0.12 * height + 21 * scale + 35} text="orders sent" size={13} />
+      {scale > 1 && (
+        <At x={0.87 * width} y={0.22 * height}>
+          <Battle facts={facts} />
+        </At>
       )}
       {others.map(({ id, votes, obeys }, i) => {
         const to: Point = [(width * (i + 0.5)) / others.length, (isWeighed ? 0.43 : 0.64) * height];

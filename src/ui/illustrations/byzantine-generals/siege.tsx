@@ -7,6 +7,7 @@ import {
   Bubble,
   Chip,
   Clickable,
+  color,
   Crown,
   Handle,
   Link,
@@ -26,18 +27,9 @@ import {
 import { Decision } from "./parts/Decision.tsx";
 import { decisiveVotes } from "./parts/decisive-votes.ts";
 import { Heard } from "./parts/Heard.tsx";
+import { Letter, letterWidth } from "./parts/Letter.tsx";
 import { Marching } from "./parts/Marching.tsx";
-import {
-  City,
-  HUES,
-  Officer,
-  Seal,
-  SecondSeal,
-  Token,
-  Troops,
-  VERDICTS,
-  Village,
-} from "./parts/Props.tsx";
+import { City, HUES, Officer, Seal, Token, Troops, VERDICTS, Village } from "./parts/Props.tsx";
 import { plannedVotes } from "./parts/reports.ts";
 import { planIn, restOn, type Path } from "./parts/trips.ts";
 import { Votes } from "./parts/Votes.tsx";
@@ -67,6 +59,8 @@ type Layout = typeof WIDE;
 
 /** With more lieutenants than this, only the orders and the traitors' reports are drawn. */
 const FEW = 3;
+/** The last lieutenants to join. They have no nodes until then, so their names pick their looks. */
+const RECRUITS = ["Carl", "Dana"];
 const LIST = new Intl.ListFormat("en-US");
 
 function Landscape({
@@ -109,16 +103,26 @@ interface CourierProps extends Path {
   readonly message: Traveler;
   readonly layout: Layout;
   readonly hasLabel: boolean;
+  /** Whether the field has room for the seal of the lieutenant who forwards an order. */
+  readonly isRoomy: boolean;
 }
 
-/** Draws a message as a token on an arrow. A signed one has a seal, and a second one once it's forwarded. */
-function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProps) {
+/** Draws a message as a token on an arrow. A signed message is a letter, and a forgery is a larger one. */
+function Courier({ message, from, to, bend, gap, layout, hasLabel, isRoomy }: CourierProps) {
   const { id, label, fate, progress } = message;
+  const { isForChild } = useEnvironment();
   const plan = planIn(message);
-  const size = 0.8 * layout.cell;
+  const isForged = label.startsWith("forged");
+  const isSigned = isForged || label.startsWith("signed");
+  const isMagnified = isForged && isRoomy;
+  const size = (isMagnified ? 1.4 : 0.8) * layout.cell;
+  const forwarder = isRoomy && bend !== 0 ? message.from : null;
+  // A phone has no room for the letters of a larger army, so the seal sits on the token there.
+  const isLetter = isSigned && (isRoomy || layout === WIDE);
+  const width = isLetter ? letterWidth(size, forwarder) - 6 : size;
   // On a phone, two orders start farther out, where their labels fit side by side.
   const start = bend !== 0 ? 0.22 : hasLabel && layout === NARROW ? 0.42 : 0.3;
-  const end = restOn({ from, to, bend, gap }, size);
+  const end = isMagnified ? 0.5 : restOn({ from, to, bend, gap }, size);
   const [x, y] = along(from, to, start + (end - start) * progress, bend);
   return (
     <g>
@@ -134,19 +138,30 @@ function Courier({ message, from, to, bend, gap, layout, hasLabel }: CourierProp
       <At x={x} y={y}>
         <Clickable
           subject={{ type: "message", id }}
-          x={-size / 2 - 6}
+          x={-width / 2 - 6}
           y={-size / 2 - 6}
-          width={size + 12}
+          width={width + 12}
           height={size + 12}
         >
-          {fate === "lost" ? <Mark kind="cross" size={size} /> : <Token plan={plan} size={size} />}
-          {/^(signed|forged)/.test(label) && (
-            <Seal isBroken={label.startsWith("forged")} x={0.72 * size} size={0.85 * size} />
+          {fate === "lost" ? (
+            <Mark kind="cross" size={size} />
+          ) : isLetter ? (
+            <Letter {...{ plan, isForged, forwarder, size }} />
+          ) : (
+            <Token plan={plan} size={size} />
           )}
-          {/^(signed|forged)/.test(label) && bend !== 0 && (
-            <SecondSeal id={message.from} x={-0.72 * size} size={0.75 * size} />
+          {isSigned && !isLetter && fate !== "lost" && (
+            <Seal isBroken={isForged} x={0.35 * size} y={0.35 * size} size={0.65 * size} />
           )}
-          {hasLabel && (
+          {isMagnified && (
+            <Chip
+              y={size / 2 + 18}
+              text={isForChild ? "Fake!" : "Forged!"}
+              hue="bad"
+              look="solid"
+            />
+          )}
+          {hasLabel && !isSigned && (
             <Chip
               // An order's label drifts inward, so that it doesn't cover the arrowhead.
               x={bend === 0 ? 26 * progress * Math.sign(from[0] - to[0]) : 0}
@@ -262,8 +277,7 @@ function Picture(picture: PictureProps<Siege>) {
   const planOf = (one: General) => (one === commander && !outcome ? null : one.obeys);
   const shown = featured(picture, viewer);
   // The orders give up their labels to make room for the reports.
-  const labelsOrders =
-    shown.every(({ from }) => from === commander.id) && (props === 1 || !outcome);
+  const labelsOrders = shown.every(({ from }) => from === commander.id) && !outcome;
   const retreaters = picture.messages
     .filter((message) => message.from === commander.id && planIn(message) === "retreat")
     .map(({ to }) => to);
@@ -284,16 +298,14 @@ function Picture(picture: PictureProps<Siege>) {
       {facts.posts && (
         <>
           <polyline
-            points={[
-              [inset - person / 2, layout.row + 0.25 * person],
-              ...lieutenants.map((_, i) => endOf(i + 2)),
-            ].join(" ")}
-            strokeWidth={0.45 * person}
-            style={{ fill: "none", stroke: SCENERY.sand }}
+            points={Array.from({ length: posts - 1 }, (_, i) => endOf(i + 3)).join(" ")}
+            strokeWidth={4}
+            strokeDasharray="1 9"
+            style={{ fill: "none", stroke: color("blue") }}
           />
           {Array.from({ length: posts - count }, (_, i) => postOf(count + i)).map(([x, y], i) => (
             <At key={x} x={x} y={y} opacity={0.2}>
-              <Person look={count + i + 1} size={person} shirt="gray" />
+              <Person id={RECRUITS.at(count + i - posts)!} size={person} shirt="gray" />
             </At>
           ))}
         </>
@@ -376,7 +388,7 @@ function Picture(picture: PictureProps<Siege>) {
             </Clickable>
             {general === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
             {general !== commander && nameOf(general)}
-            {isUnited && moodOf(general) === "happy" && (
+            {isUnited && !facts.posts && moodOf(general) === "happy" && (
               <Mark kind="check" x={0.42 * person} y={0.2 * person} size={0.38 * person} />
             )}
             {isAlone && hasRoom && !isLab && (
@@ -459,6 +471,7 @@ function Picture(picture: PictureProps<Siege>) {
             key={message.id}
             {...{ message, from, to, bend, layout }}
             gap={isOverhead ? 0.12 * person : gapOf(bend, layout)}
+            isRoomy={posts === 2}
             hasLabel={posts === 2 && (isOrder ? labelsOrders : props === 1)}
           />
         );

@@ -15,6 +15,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Battle } from "./parts/Battle.tsx";
+import { featuredColumn } from "./parts/featured-column.ts";
 import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
 import { tallyOf } from "./parts/Votes.tsx";
 
@@ -22,12 +24,8 @@ import { tallyOf } from "./parts/Votes.tsx";
 const WIDE = { left: 124, top: 50, step: 34, votes: 312, person: 70, size: 16 };
 const NARROW = { left: 68, top: 44, step: 24, votes: 233, person: 48, size: 13 };
 
-function Picture({
-  facts: { id, order, branches, obeys, traitors },
-  width,
-  height,
-  deciding,
-}: PictureProps<Reports>) {
+function Picture({ facts, width, height, deciding }: PictureProps<Reports>) {
+  const { id, order, branches, obeys, traitors, army } = facts;
   const { left, top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
   const { you } = useEnvironment();
   // The learner works out the first lieutenant's majority, and then all the others together.
@@ -44,10 +42,7 @@ function Picture({
   // The first row is what the lieutenant heard directly, and each other row is what one witness passed on.
   const rows = [id, ...branches.map(({ about }) => about)];
   const yOf = (row: number) => top + step * (row + 0.5);
-  // The narration follows the commander's accomplice, or else the first loyal lieutenant.
-  const featured = branches.find(
-    ({ about }) => traitors.includes(about) === traitors.includes(order.from),
-  );
+  const featured = featuredColumn(facts, you !== null);
   const room = (width - left - 6) / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -96,10 +91,20 @@ function Picture({
         const x = left + room * (i + 0.5);
         const bottom = top + step * (i === 0 ? 1 : rows.length) + 3;
         const hue = result ? HUES[result] : "gray";
-        const isFeatured = you === null && about === featured?.about;
+        const isFeatured = about === featured;
         const half = 0.7 * step;
         return (
           <g key={about}>
+            {isFeatured && (
+              <rect
+                x={x - room / 2}
+                y={4}
+                width={room}
+                height={votes - 0.75 * step - 6}
+                rx={10}
+                style={{ fill: tint("orange", 0.4) }}
+              />
+            )}
             <Text
               x={x}
               y={top / 2}
@@ -113,8 +118,8 @@ function Picture({
               width={2 * half}
               height={bottom - top + 3}
               rx={8}
-              strokeWidth={isFeatured ? 4 : 1.6}
-              style={{ fill: SCENERY.paper, stroke: isFeatured ? color("gray") : EDGE }}
+              strokeWidth={1.6}
+              style={{ fill: SCENERY.paper, stroke: EDGE }}
             />
             {versions.map(({ from, plan }, k) => {
               const isMisquote =
@@ -176,6 +181,11 @@ function Picture({
           text="2. Majority of that row"
           size={size}
         />
+      )}
+      {width > 500 && (
+        <At x={width - 88} y={height - 26}>
+          <Battle facts={army} />
+        </At>
       )}
       <Officer
         id={id}

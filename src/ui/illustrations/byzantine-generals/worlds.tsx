@@ -116,15 +116,14 @@ function Picture({
   const decided = isForChild ? [] : [left.id, right.id].slice(0, count - 1);
   const { floor, size } = layout;
   const column = width / count;
-  const titleOf = (liar: string) => `${column > 150 ? "If " : ""}${liar} lies`;
   const worlds = [
-    { liar: right.id, orders: [a, a], title: titleOf(right.id) },
-    { liar: commander.id, orders: [a, b], title: titleOf(commander.id) },
-    { liar: left.id, orders: [b, b], title: titleOf(left.id) },
+    { liar: right.id, orders: [a, a] },
+    { liar: commander.id, orders: [a, b] },
+    { liar: left.id, orders: [b, b] },
   ];
   return (
     <g>
-      {worlds.slice(0, count).map(({ title, ...world }, i) => (
+      {worlds.slice(0, count).map((world, i) => (
         <At key={i} x={column * (i + 0.5)}>
           <Panel
             x={2 - column / 2}
@@ -133,7 +132,7 @@ function Picture({
             height={floor - 2}
             hue={i === 1 && decided.length > 1 ? "bad" : "lime"}
           />
-          <Text y={22} text={title} size={size} />
+          <Text y={22} text={`${world.liar} lies`} size={size} />
           <World
             {...world}
             ids={[left.id, right.id, commander.id]}

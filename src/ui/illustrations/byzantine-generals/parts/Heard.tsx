@@ -1,7 +1,8 @@
 /** Where a lieutenant's votes came from. */
 import type { Vote } from "../../../../protocols/byzantine-generals/siege.ts";
-import { along, Arrow } from "../../kit/index.ts";
-import { HUES, Seal, SecondSeal, Token } from "./Props.tsx";
+import { along, Arrow, At } from "../../kit/index.ts";
+import { Letter } from "./Letter.tsx";
+import { HUES, Token } from "./Props.tsx";
 import { restOn, type Path } from "./trips.ts";
 
 interface HeardProps extends Path {
@@ -25,13 +26,17 @@ export function Heard({
   return (
     <>
       <Arrow {...path} hue={HUES[plan]} width={2} />
-      <Token {...{ x, y, plan, size }} />
-      {isSigned && (
-        <Seal isBroken={isForged === true} x={x + 0.72 * size} y={y} size={0.85 * size} />
-      )}
-      {isSigned && from !== commander && (
-        <SecondSeal id={from} x={x - 0.72 * size} y={y} size={0.75 * size} />
-      )}
+      <At x={x} y={y}>
+        {isSigned ? (
+          <Letter
+            {...{ plan, size }}
+            isForged={isForged === true}
+            forwarder={from === commander ? null : from}
+          />
+        ) : (
+          <Token {...{ plan, size }} />
+        )}
+      </At>
     </>
   );
 }
