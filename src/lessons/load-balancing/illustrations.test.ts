@@ -15,6 +15,7 @@ test.each([
   ["6-a-crash", 2.55, "store", "counters.1.isOut", true],
   ["8-you-forget-hana", 17.3, "store", "gaveUp", 1],
   ["7-only-paused", 4.1, "bill", "charges", ["s2", "s1"]],
+  ["7-only-paused", 4.1, "bill", "payer", "Gus"],
 ])("%s at %d s: the picture “%s” has the right %s", (run, time, id, path, value) => {
   expect(figureOf(play(scenario, `${run}.txt`, time), id)).toHaveProperty(`facts.${path}`, value);
 });

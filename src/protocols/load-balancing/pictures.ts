@@ -50,6 +50,8 @@ export interface Store {
   readonly compared: readonly number[];
   /** The servers that finished the latest request, if the picture treats it as a payment. */
   readonly charges?: readonly NodeId[];
+  /** The customer whose bill has those charges. */
+  readonly payer?: string;
   /** Each change in the first server's line, if the picture charts it. */
   readonly backlog?: readonly Sample[];
 }
@@ -169,7 +171,10 @@ export const bill = defineMetric<Payment>({
   figure(payment, world) {
     const charges = chargesOf(payment);
     const hasBill = charges[1] || world.settings.parameters["workload"] === "off";
-    return drawStore(world, hasBill ? { charges } : {});
+    return drawStore(
+      world,
+      hasBill ? { charges, ...(charges[0] && { payer: customerOf(payment.id) }) } : {},
+    );
   },
 });
 

@@ -30,8 +30,9 @@ import {
 } from "../kit/index.ts";
 import { Backlog } from "./parts/Backlog.tsx";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
+import { Complaint } from "./parts/Complaint.tsx";
 import { Walker } from "./parts/Customer.tsx";
-import { serverOf } from "./parts/server-of.ts";
+import { servedBy, strandedAt } from "./parts/outcomes.ts";
 import { Awning, Rope } from "./parts/Shopfront.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
@@ -63,22 +64,26 @@ function Sign({
   facts,
   size,
   isDown,
+  isRoomy,
 }: {
   readonly counter: Counter;
   readonly count: string | null;
   readonly facts: Store;
   readonly size: number;
   readonly isDown: boolean;
+  /** Whether the tally of failed checks can take the place of the rope. */
+  readonly isRoomy: boolean;
 }) {
   // Two failures take a server out, so a higher tally would only distract.
   const failed = fails > 0 && fails < 3 && (
     <Chip
-      x={22}
-      y={0.8 * size}
+      x={isRoomy ? 26 : 22}
+      y={isRoomy ? 0 : 0.8 * size}
       anchor="start"
       text={`${fails} ${size > 30 ? `check${fails > 1 ? "s" : ""} ` : ""}missed`}
       hue="warning"
-      size={13}
+      look={isRoomy ? "solid" : "soft"}
+      size={isRoomy ? 16 : 13}
     />
   );
   if (isOut)
@@ -149,16 +154,13 @@ function Message({
   message: { label, fate },
   size,
   isNamed,
-  isRepeat,
 }: {
   readonly message: Traveler;
   readonly size: number;
   readonly isNamed: boolean;
-  /** Whether the customer has been charged a second time. */
-  readonly isRepeat: boolean;
 }) {
   const [kind, name] = label.split(" ");
-  const complaint = fate === "lost" ? "lost" : isRepeat && "Twice?!";
+  const complaint = fate === "lost" && "lost";
   return (
     <>
       {name ? (
@@ -173,11 +175,11 @@ function Message({
           <Envelope hue="good" size={0.6 * size} />
         </Explained>
       ) : (
-        <Explained as={kind === "Probe" && "Probe: a health check"}>
+        <Explained as={kind === "Probe" && "Health check: “Are you alive?”"}>
           <Mark kind="unknown" size={0.55 * size} />
         </Explained>
       )}
-      {(fate === "lost" || kind === "Refused" || (name && isRepeat)) && (
+      {(fate === "lost" || kind === "Refused") && (
         <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />
       )}
       {name && isNamed && (
@@ -194,7 +196,7 @@ function Message({
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
   const { you, nodeOf, isLab, isForChild, isChallenge, dialFor, actionOn } = useEnvironment();
-  const { counters, picked, compared, algorithm, charges, load } = facts;
+  const { counters, picked, compared, algorithm, charges, payer, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
   const lever = LEVERS.find(([id]) => dialFor(`set ${id}`));
@@ -221,7 +223,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
-  const chart = isWide ? { width: 172, height: 90 } : { width: 82, height: 42 };
+  const chart = isWide ? { width: 160, height: 90 } : { width: 82, height: 42 };
   const rope = (front - 24) / 4;
   const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.55 * usher, 0.56 * height];
@@ -257,9 +259,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     messages.some(
       ({ label, fate, to }) => label.startsWith("For") && (fate === "flying" || to === "c1"),
     );
+  const isCalm = !isLab && !load && !deciding;
+  const overcharged = charges?.[1] && payer;
   const shown = messages.filter(
     (one) =>
       isTall &&
+      // A customer who was charged twice stays at the checkout to complain.
+      !(overcharged && one.label === `For ${overcharged}`) &&
       (isCustomer(one) ||
         !((hasResponse || charges?.[0]) && counters.some(({ isOut }) => isOut))) &&
       // The balancer can't see what is in flight, except for the customer in front of it.
@@ -269,13 +275,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       (one.fate === "flying" ||
         (one.fate === "lost" &&
           deciding === null &&
+          (!isCalm || isOutside(one)) &&
           isCustomer(one) &&
           nodeOf(one.to)?.status === "up")),
   );
   // In a quiet store, the latest customer to be served stays at the door.
   const served = messages.findLast(({ to, fate }) => to === "c1" && fate === "arrived");
-  if (served && !load && isTall && !isLab && !deciding && !shown.some(isCustomer))
-    shown.push(served);
+  if (served && isCalm && isTall && !overcharged && !shown.some(isCustomer)) shown.push(served);
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet =
     shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide && !shown.filter(isOutside)[1];
@@ -294,26 +300,41 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const lengthOf = ({ id, length, open }: Counter) =>
     deciding || isDown(id) ? open.length : length;
   const hasTurns = algorithm === "round-robin" && isTall && !load && !facts.hasChecks && !deciding;
-  // On a phone, ropes would crowd the lines, so they appear only as links for an exercise to cut.
-  const hasRopes =
-    isTall && (isWide || (!isLab && actionOn({ type: "link", from: "lb", to: "s1" })));
   const free = counters.find(({ length }) => length === 0);
-  const isCalm = !isLab && !load && !deciding;
   const isStuck = ({ length }: Counter) =>
     free && isCalm && algorithm === "round-robin" && length > 1;
   const isEnvious = (counter: Counter) =>
     isStuck(counter) && isWide && counter.length <= 3 && !isExpecting(counter.id);
-  // A payment's checkout shows the charge instead of the customer whom it served.
-  const leaving =
-    isCalm && !isChallenge && !charges
-      ? shown.find(({ to, label }) => to === "c1" && label.startsWith("For "))
+  // The final names its served customers only once every line is empty, so that a failure doesn't look like a win.
+  const showsServed =
+    isCalm && isTall && (!isChallenge || counters.every(({ length }) => length === 0));
+  /** Returns the customer whom an idle server just served. A payment's checkout shows the charge instead. */
+  const servedAt = ({ id, open, isOut }: Counter) =>
+    showsServed && !charges && !isOut && !isDown(id) && open.length === 0
+      ? servedBy(id, messages)
       : undefined;
-  const hasServed = ({ id, open }: Counter) =>
-    leaving && serverOf(leaving, messages) === id && open.length === 0;
+  const complaintAt = (counter: Counter) => {
+    if (overcharged && charges[1] === counter.id)
+      return { name: overcharged, words: isWide ? "Charged twice?!" : "Twice?!" };
+    const name = isCalm && !isDown(counter.id) && strandedAt(counter, messages);
+    return name ? { name, words: "Hellooo?" } : null;
+  };
+  // An exercise that cuts links draws each one as a wire down the checkout, in place of the rope.
+  const hasWires = !isLab && !!actionOn({ type: "link", from: "lb", to: "s1" });
+  const isRoomy = isWide && isTall && !isLab && !load && !hasWires;
+  /** Returns whether a checkout has a rope, which would crowd a phone's lines or run behind words. */
+  const hasRope = (counter: Counter) =>
+    isTall &&
+    isWide &&
+    !hasWires &&
+    !servedAt(counter) &&
+    !complaintAt(counter) &&
+    !(isRoomy && counter.fails > 0 && counter.fails < 3);
   const fillOf = (counter: Counter) => {
     if ((counter.length > LONG_LINE && !deciding) || isStuck(counter)) return tint("bad", 0.18);
+    if (complaintAt(counter)) return tint("bad", 0.18);
     if (counter.isOut) return SCENERY.stone;
-    if (hasServed(counter)) return tint("good", 0.2);
+    if (servedAt(counter)) return tint("good", 0.2);
     return counter.length > 1 && !load && !deciding ? SCENERY.dawn : SCENERY.paper;
   };
   // He doesn't grin through a problem that he can't see, either.
@@ -328,9 +349,24 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   /** Returns the length of a rope, which stops short of the customers and their speech bubble. */
   const reachOf = (counter: Counter) => {
     const isCalling = isWide && !load && !deciding && isDown(counter.id) && counter.open[0];
-    const hasWords = isEnvious(counter) || isCalling || hasServed(counter);
+    const hasWords = isEnvious(counter) || isCalling;
     return front - 24 - 46 * lengthOf(counter) - (hasWords ? BUBBLE : 0);
   };
+  /** Draws a checkout's complaint behind its line, if the line leaves room for it. */
+  const complaintIn = (counter: Counter) => {
+    const complaint = complaintAt(counter);
+    const x = front - 52 * counter.length;
+    if (!complaint || x < 30) return null;
+    const hasRoom = isWide ? x > 180 : x > 100 && !hasWires;
+    return (
+      <At x={x}>
+        <Complaint name={complaint.name} words={hasRoom ? complaint.words : null} size={size} />
+      </At>
+    );
+  };
+  // The load only distracts from a slow server or a crashed balancer.
+  const hasGauge =
+    load > 0 && !isChallenge && !isDown("lb") && counters.every(({ speed }) => speed === 1);
   return (
     <>
       <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
@@ -377,7 +413,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               strokeWidth: isSampled(i) ? 4 : 1,
             }}
           />
-          {hasRopes && !isSampled(i) && (
+          {hasRope(counter) && !isSampled(i) && (
             <At x={checkoutsX + 24} y={yOf(i) - 0.22 * size}>
               <Rope span={rope} size={size} reach={reachOf(counter)} />
             </At>
@@ -401,7 +437,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             b={counter.id}
             from={signOf(i)}
             to={isLab ? hub : [checkoutsX + front, yOf(i)]}
-            isBare
+            isBare={!hasWires}
           />
           <At x={checkoutsX} y={yOf(i)}>
             <Checkout
@@ -425,16 +461,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 size={15}
               />
             )}
-            {leaving && hasServed(counter) && (
+            {servedAt(counter) && (
               <Chip
                 x={front + 20}
                 anchor="end"
-                text={leaving.label.replace("For", "✓ Served")}
+                text={`${isWide ? "Served" : "✓"} ${servedAt(counter)}`}
                 hue="good"
                 look="solid"
                 size={isWide ? 16 : 13}
               />
             )}
+            {isWide && !hasWires && servedAt(counter) && (
+              <At x={front - 134}>
+                <Walker name={servedAt(counter)!} size={30} mood="happy" isServed />
+              </At>
+            )}
+            {complaintIn(counter)}
           </At>
         </g>
       ))}
@@ -445,7 +487,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         width={usher}
         height={usher + 4 + headroom}
       >
-        <At x={post} y={hub[1]}>
+        <At x={post} y={hub[1]} opacity={isDown("lb") ? 0.35 : 1}>
           <Usher
             size={usher}
             isBlindfolded={algorithm === "random"}
@@ -460,7 +502,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             }
           />
         </At>
-        {isDown("lb") && <Mark kind="cross" x={hub[0]} y={hub[1]} size={26} />}
+        {isDown("lb") && (
+          <Mark kind="cross" x={post} y={hub[1] + 0.2 * usher} size={0.45 * usher} />
+        )}
       </Clickable>
       <Chip
         x={post}
@@ -489,7 +533,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       )}
-      {isTall && load > 0 && !isLab && !isForChild && !lever && !charges && !facts.backlog && (
+      {isTall && hasGauge && !isLab && !isForChild && !lever && !charges && (
         <At x={isWide ? 12 : 4} y={height - 22}>
           <Explained as="Load: the traffic, compared with the store’s full capacity">
             <Text
@@ -534,8 +578,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const half = isNamed ? 46 : 25;
           // In a checkout, health checks pass above the labels and the speech bubbles.
           const lift = isCustomer(message) || x < checkoutsX ? 0 : 0.45 * size;
+          // Requests that leave the door together fan out, so that they can be counted.
+          const rank = shown.filter(({ from }) => from === "c1").indexOf(message);
           return (
-            <At key={message.id} x={x} y={y - lift}>
+            <At key={message.id} x={x - Math.max(0, rank) * 0.26 * usher} y={y - lift}>
               <Token
                 choices={message.from === "c1" ? ["s1", "s2", "s3"] : []}
                 x={-half}
@@ -544,12 +590,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 height={isNamed ? 74 : 50}
               >
                 <g pointerEvents="none">
-                  <Message
-                    message={message}
-                    size={Math.min(30, 0.48 * size)}
-                    isNamed={isNamed}
-                    isRepeat={!load && !!charges?.[1]}
-                  />
+                  <Message message={message} size={Math.min(30, 0.48 * size)} isNamed={isNamed} />
                 </g>
               </Token>
             </At>
@@ -574,6 +615,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               facts={facts}
               size={Math.max(24, 0.55 * size)}
               isDown={!deciding && isDown(counter.id)}
+              isRoomy={isRoomy}
             />
           )}
           {hasTurns && !isLab && (
@@ -619,14 +661,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           ))}
           {lever[0] === "load" &&
             counters.map(({ id }, i) => (
-              <Explained
-                key={id}
-                as={
-                  isDown(id)
-                    ? "Red segment: capacity lost in a crash"
-                    : "Segment: one server’s capacity"
-                }
-              >
+              <Explained key={id} as={isDown(id) && "Red segment: the crashed server’s capacity"}>
                 <rect
                   x={leverAt(i / counters.length)[0]}
                   y={7}
