@@ -81,15 +81,21 @@ test("hiding one payment misses the goal only in the round that asks for two", (
   expect(figureOf(run, "audit-by-b")).not.toHaveProperty("facts.missedGoal");
 });
 
+test.each([0.3, 1.9])("at %s s, the final challenge’s diagram has the same time axis", (time) => {
+  expect(figureOf(play(scenario, "1-coins-vanish.txt", time), "audit-by-b")).toMatchObject({
+    facts: { diagram: { from: 150_000, to: 2_400_000 } },
+  });
+});
+
 test.each([
-  ["audit-by-a", "p", { p: 1, q: 1.6, r: 1.4 }],
-  ["audit-by-b", "q", { p: 1.6, q: 1, r: 1.8 }],
-  ["audit-by-c", "r", { p: 1, q: 1.4, r: 0.6 }],
+  ["audit-by-a", "p", { p: 0.4, q: 1, r: 0.8 }],
+  ["audit-by-b", "q", { p: 1.4, q: 0.8, r: 1.6 }],
+  ["audit-by-c", "r", { p: 1.6, q: 2, r: 1.2 }],
 ])("%s predicts the cut that the run makes", (id, initiator, seconds) => {
   const start = Math.min(...Object.values(seconds));
   const script = `set workload off; latency p-q 600ms; latency p-r 400ms; latency q-r 800ms; at ${start}s fire ${initiator} nextSnapshot`;
   const photos = Object.entries(seconds).map(([node, at]) => ({ node, at: Math.round(at * 1e6) }));
-  expect(figureOf(play(scenario, script, 0.4), id)).toHaveProperty(
+  expect(figureOf(play(scenario, script, 0.3), id)).toHaveProperty(
     "facts.photoTimes",
     photos.map(({ at }) => at),
   );

@@ -178,6 +178,9 @@ function photoTimesOf(banks: readonly Branch[], initiator: NodeId, start: number
   return banks.map(({ id }) => timeOf(id, banks.length - 1));
 }
 
+/** The final challenge's plan and its runs share this time axis. */
+const AXIS = { from: 150_000, to: 2_400_000 };
+
 /** The final challenge shows the banks during the audit, and then the cut that they made. */
 const hidingMetric = (id: string, initiator: NodeId, start: number, goal: number) =>
   diagramMetric(id, (draw, world) => {
@@ -188,13 +191,14 @@ const hidingMetric = (id: string, initiator: NodeId, start: number, goal: number
     const hidden = money - (total ?? money);
     const facts = {
       ...picture.facts,
+      diagram: { ...picture.facts.diagram, ...AXIS },
       photoTimes: photoTimesOf(picture.facts.banks, initiator, start),
       ...(hidden > 0 && hidden < goal && { missedGoal: goal }),
     };
     return { ...picture, title: "Which payments miss the photos?", facts };
   });
 export const audits = [
-  hidingMetric("audit-by-a", "p", SECOND, 20),
-  hidingMetric("audit-by-b", "q", SECOND, 10),
-  hidingMetric("audit-by-c", "r", 0.6 * SECOND, 10),
+  hidingMetric("audit-by-a", "p", 0.4 * SECOND, 20),
+  hidingMetric("audit-by-b", "q", 0.8 * SECOND, 10),
+  hidingMetric("audit-by-c", "r", 1.2 * SECOND, 10),
 ];

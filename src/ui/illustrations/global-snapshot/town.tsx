@@ -19,11 +19,12 @@ import { Bank, Photo } from "./parts/Bank.tsx";
 import { CloseUp } from "./parts/CloseUp.tsx";
 import { Instant } from "./parts/Instant.tsx";
 import { endsOf, layoutOf } from "./parts/layouts.ts";
-import { Diagram, Sum } from "./parts/Ledger.tsx";
+import { Diagram } from "./parts/Ledger.tsx";
 import { Contents, Pipe } from "./parts/Pipe.tsx";
 import { Place } from "./parts/Place.tsx";
 import { Planner } from "./parts/Planner.tsx";
 import { Rules } from "./parts/Rules.tsx";
+import { Sum } from "./parts/Sum.tsx";
 
 type Props = PictureProps<Town>;
 

@@ -13,6 +13,12 @@ const OUTCOMES = {
   petty: { lines: ["Pocket change.", "Phew!"], moods: ["happy", "happy"], hue: "gray" },
   impossible: { lines: ["Impossible!", "Time travel?"], moods: ["worried", "worried"], hue: "bad" },
   possible: { lines: ["That works.", "Phew!"], moods: ["happy", "happy"], hue: "good" },
+  incomplete: {
+    lines: ["Still short?", "Check the pipe!"],
+    moods: ["neutral", "neutral"],
+    hue: "warning",
+  },
+  fooled: { lines: ["Looks perfect!", "Heh, heh!"], moods: ["happy", "happy"], hue: "purple" },
   suspicious: { lines: ["Hmm…", "Oops."], moods: ["worried", "worried"], hue: "warning" },
 } as const;
 

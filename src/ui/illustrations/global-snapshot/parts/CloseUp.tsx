@@ -7,7 +7,8 @@ import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
 import { Accusation } from "./Accusation.tsx";
 import { balanceBefore } from "./balance-before.ts";
-import { Diagram, scaleOf, Sum } from "./Ledger.tsx";
+import { Diagram, scaleOf } from "./Ledger.tsx";
+import { Sum } from "./Sum.tsx";
 
 /** The time between two places of a cut, in simulated µs. */
 const STEP = 25_000;
@@ -103,7 +104,9 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
     ? "Two errors cancel out!"
     : `Goal: ${facts.audit.money}, but inconsistent`;
   const isAboutCut = isMovable && !isHeist;
-  const shrug = facts.missedGoal ? "petty" : undefined;
+  const ifConsistent = facts.audit.total === facts.audit.money ? "possible" : "incomplete";
+  const aboutCut = isBroken ? "impossible" : ifConsistent;
+  const aboutTotal = isPerfectCrime ? "fooled" : facts.missedGoal ? "petty" : undefined;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>
@@ -154,7 +157,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
           at={[width / 2, bottom + 43]}
           reach={312}
           isLow
-          reaction={isAboutCut ? (isBroken ? "impossible" : "possible") : shrug}
+          reaction={isAboutCut ? aboutCut : aboutTotal}
         />
       )}
       <At x={width / 2} y={bottom + 32 * zoom}>

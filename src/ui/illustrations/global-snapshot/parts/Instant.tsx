@@ -1,19 +1,32 @@
 /** A vertical line that the learner drags along the diagram, to compare the real balances with the photos. */
 import { useState } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
-import { At, Chip, color, SCENERY, Scenery, Text, type PictureProps } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Explained,
+  SCENERY,
+  Scenery,
+  Text,
+  tint,
+  type PictureProps,
+} from "../../kit/index.ts";
 import { Thumb } from "../../kit/Thumb.tsx";
 import { createDial } from "../../kit/use-dial.ts";
 import { balanceBefore } from "./balance-before.ts";
 import { Photo } from "./Bank.tsx";
 import { Diagram, scaleOf } from "./Ledger.tsx";
+import { matchingSpans } from "./matching-spans.ts";
 
 /** The time between two places of the line, in simulated µs. */
 const STEP = 50_000;
 
 export function Instant({ facts, width, height, time }: PictureProps<Town>) {
   const { diagram, banks, audit } = facts;
-  const [index, setIndex] = useState(0);
+  const [{ index, farthest }, setLine] = useState({ index: 0, farthest: 0 });
+  const setIndex = (next: number) =>
+    setLine((line) => ({ index: next, farthest: Math.max(line.farthest, next) }));
   const [zoom, band] = width < 500 ? [1, 104] : [1.4, 136];
   const size = { width: width / zoom, height: (height - band) / zoom };
   const { xOf, yOf } = scaleOf(diagram, size.width, size.height);
@@ -26,17 +39,35 @@ export function Instant({ facts, width, height, time }: PictureProps<Town>) {
   // The line would pass through the payments' labels and coins.
   const messages = diagram.messages.map(({ crosses: _, ...rest }) => ({ ...rest, label: "" }));
   const isDone = audit.total !== null;
+  // The orange recording would compete with the green trail that the line leaves.
+  const plainBanks = banks.map((bank) => ({ ...bank, inlets: [] }));
+  const trail = banks.flatMap(({ id }) =>
+    matchingSpans(facts, id, momentOf(farthest)).map(
+      ([start, end]) => `M${xOf(start)} ${yOf(id)} H${xOf(end)}`,
+    ),
+  );
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.sky} />
       <At scale={zoom}>
         <Diagram
-          facts={{ ...facts, diagram: { ...diagram, messages } }}
+          facts={{ ...facts, banks: plainBanks, diagram: { ...diagram, messages } }}
           {...size}
           time={time}
           only={null}
           hasMarkers={false}
-        />
+        >
+          {isDone && (
+            <Explained as="Match: the bank’s balance is the same as in its photo">
+              <path
+                d={trail.join(" ")}
+                strokeWidth={12}
+                strokeLinecap="butt"
+                style={{ stroke: tint("good", 0.6) }}
+              />
+            </Explained>
+          )}
+        </Diagram>
         {isDone && (
           <>
             <path d={`M${x} ${top} V${bottom}`} strokeWidth={4} style={{ stroke: color("blue") }} />

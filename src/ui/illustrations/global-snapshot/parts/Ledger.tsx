@@ -1,4 +1,5 @@
-/** The auditor's paperwork: the sum, and a space-time diagram with the snapshot's cut. */
+/** The auditor's ledger: a space-time diagram with the snapshot's cut. */
+import type { ReactNode } from "react";
 import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import {
   along,
@@ -14,59 +15,9 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
+import { clearSpot, coverOf, labelSpot, type Line } from "./clear-spot.ts";
 import { labelRow } from "./label-row.ts";
 import { Coin, Marker } from "./Pipe.tsx";
-
-interface SumProps {
-  readonly facts: Town;
-  readonly size: number;
-  /** Puts the verdict beside the sum instead of below it. */
-  readonly isInline?: boolean;
-}
-
-/** Adds up the audit, and says whether the total is right. */
-export function Sum({ facts: { audit, banks, missedGoal }, size, isInline = false }: SumProps) {
-  const { balances, caught, total, money } = audit;
-  // Without a term for the channels that are still being recorded, the balances would look like the whole sum.
-  const isPending =
-    !balances.includes(null) &&
-    banks.some(({ inlets }) => inlets.some(({ state }) => state === "recording"));
-  const terms = [
-    ...balances.map((balance) => balance ?? "?"),
-    ...(caught > 0 ? [caught] : isPending ? ["?"] : []),
-  ];
-  const text = `${terms.join(" + ")} = ${total ?? "?"}`;
-  const { measure, isChallenge } = useEnvironment();
-  const extra = (total ?? money) - money;
-  // In the final challenge, the learner is the one hiding coins, so a right total is a loss. Only the verdict is red.
-  const [right, wrong] = isChallenge ? (["bad", "purple"] as const) : (["good", "bad"] as const);
-  const hue = total === null ? "purple" : extra === 0 || missedGoal ? right : wrong;
-  const [missing, surplus] =
-    Math.abs(extra) === 1 ? ["is missing", "too many"] : ["coins are missing", "coins too many"];
-  const error = `${Math.abs(extra)} ${extra < 0 ? missing : surplus}!`;
-  const amount = missedGoal ? `only ${-extra} of ${missedGoal}` : -extra;
-  const loot = extra === 0 ? "You hid nothing." : `You hid ${amount} coins.`;
-  const result = isChallenge ? loot : extra === 0 ? "All there!" : error;
-  const verdict = total === null ? `should be ${money}` : result;
-  return (
-    <>
-      <Chip
-        y={isInline ? 0 : -0.5 * size}
-        anchor={isInline ? "end" : "middle"}
-        text={text}
-        width={measure(text, size) + size}
-        size={size}
-        hue={isChallenge && hue === right ? "gray" : hue}
-        look={total === null ? "soft" : "solid"}
-      />
-      {isInline ? (
-        <Text x={12} anchor="start" text={verdict} size={size} hue={hue} />
-      ) : (
-        <Text y={0.5 * size + 11} text={verdict} size={Math.max(13, 0.7 * size)} hue={hue} />
-      )}
-    </>
-  );
-}
 
 /** The room that a recording's label needs on each side. */
 const CLEARANCE = 50;
@@ -81,6 +32,8 @@ interface DiagramProps {
   /** Draws only this bank's own events and messages, without the cut. */
   readonly only: string | null;
   readonly hasMarkers: boolean;
+  /** The children are drawn on the timelines, under the arrows and events. */
+  readonly children?: ReactNode;
 }
 
 /** Returns where a diagram of this size puts each moment and each bank. */
@@ -117,11 +70,11 @@ function inLine({
  * Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded, and a timeline is
  * orange while its bank records a channel.
  */
-export function Diagram({ facts, width, height, time, only, hasMarkers }: DiagramProps) {
+export function Diagram({ facts, width, height, time, only, hasMarkers, children }: DiagramProps) {
   const { processes, events } = facts.diagram;
   const messages = inLine(facts);
   const hasLabels = !facts.isLab;
-  const { nodeOf, isChallenge } = useEnvironment();
+  const { nodeOf, isChallenge, measure } = useEnvironment();
   const isNarrow = width < 500;
   const { left, right, size, xOf, trackOf, yOf } = scaleOf(facts.diagram, width, height);
   /** Returns the path of the time during which a bank has been recording any channel. */
@@ -174,6 +127,34 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
     ),
     ...visible.filter(({ crosses }) => crosses),
   ];
+  const lineOf = ({ sending, receipt, arrives, to }: (typeof messages)[number]): Line => [
+    pointOf(events[sending]!),
+    receipt === null ? [xOf(arrives), yOf(to)] : pointOf(events[receipt]!),
+  ];
+  const payments = layered.filter(({ control }) => !control).map(lineOf);
+  const sides = cut.slice(1).map((point, i): Line => [cut[i]!, point]);
+  /** Returns how far along a marker's arrow its camera goes, so that no payment runs through it. */
+  const cameraShare = (line: Line) =>
+    clearSpot([0.27, 0.5, 0.75], (share) => coverOf(along(...line, share), [34, 26], payments));
+  /** Returns the lines that a label should leave visible for a message, including a marker's camera. */
+  function obstaclesOf(message: (typeof messages)[number]): Line[] {
+    const line = lineOf(message);
+    if (!message.control) return [line];
+    const [x, y] = along(...line, cameraShare(line));
+    return [
+      line,
+      ...[-8, 8].map((dy): Line => [
+        [x - 10, y + dy],
+        [x + 10, y + dy],
+      ]),
+    ];
+  }
+  /** Returns a place near the final challenge's middle photo that no payment runs through. */
+  const besidePhoto = (x: number, y: number) =>
+    clearSpot(
+      [0, 24, -24, 40, -40].flatMap((dx) => [-19, 19].map((dy): Point => [x + dx, y + dy])),
+      (at) => coverOf(at, [68, 26], [...payments, ...payments, ...sides]),
+    );
   const shown = events.filter(
     ({ node, mark }) => (only === null || only === node) && (facts.isLab || mark !== "waits"),
   );
@@ -247,19 +228,17 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
           />
         </g>
       ))}
-      {layered.map(({ sending, receipt, arrives, control, crosses, ...message }, i) => {
+      {children}
+      {layered.map((message, i) => {
+        const { sending, receipt, arrives, control, crosses } = message;
         const send = events[sending]!;
-        const from = pointOf(send);
-        const to: Point =
-          receipt === null ? [xOf(arrives), yOf(message.to)] : pointOf(events[receipt]!);
+        const [from, to] = lineOf(message);
         const progress =
           receipt === null
             ? (message.progress ?? (time - send.at) / Math.max(1, arrives - send.at))
             : 1;
-        // A marker that is going down stays below the label of a payment that is going up.
-        const markerShare = from[1] < to[1] && messages.some(({ label }) => label) ? 0.75 : 0.27;
         const coinShare = processes.length > 2 ? 0.72 : hasName ? 0.66 : 0.42;
-        const share = control ? markerShare : coinShare;
+        const share = control && hasLabels ? cameraShare([from, to]) : coinShare;
         const [x, y] = along(from, to, share);
         const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
         // A role-play asks about the messages in flight, so the delivered ones fade.
@@ -291,31 +270,26 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
       })}
       {only === null &&
         hasLabels &&
-        messages.map(({ sending, receipt, arrives, to, crosses, label }, i) => {
+        messages.map((message, i) => {
+          const { sending, receipt, arrives, crosses, label } = message;
           const send = events[sending]!;
           // A payment in flight gets its label once its arrow is long enough to carry it.
           const isShort = receipt === null && time - send.at < 0.7 * (arrives - send.at);
           if (!label || isShort) return null;
-          // The label goes beside the part of the arrow that is outside the cut, so that the crossing stays visible.
           const isBackward = crosses === "backward";
-          const [x, y] = along(
-            pointOf(send),
-            receipt === null ? [xOf(arrives), yOf(to)] : pointOf(events[receipt]!),
-            isBackward ? 0.3 : facts.view === "movable" || facts.view === "heist" ? 0.45 : 0.66,
+          const [x, y] = labelSpot(
+            lineOf(message),
+            [...sides, ...layered.filter((one) => one !== message).flatMap(obstaclesOf)],
+            [measure(label, 13) + 14, 24],
+            [left, width],
+            {
+              share: isBackward ? 0.3 : 0.66,
+              // In a wide, flat diagram, a label beside its arrow would be far from it.
+              isOnArrow: !isNarrow && facts.view === "town",
+            },
           );
-          const isAtEdge = x > width - (isBackward ? 130 : 96);
-          // In a wide, flat diagram, a label beside its arrow would land on the marker that follows.
-          const isOnArrow = !isBackward && !isNarrow && facts.view === "town";
           return (
-            <Chip
-              key={i}
-              x={x + (isOnArrow ? 0 : isAtEdge ? -22 : 22)}
-              y={y}
-              anchor={isOnArrow ? "middle" : isAtEdge ? "end" : "start"}
-              text={label}
-              hue={isBackward ? "bad" : "warning"}
-              size={13}
-            />
+            <Chip key={i} x={x} y={y} text={label} hue={isBackward ? "bad" : "warning"} size={13} />
           );
         })}
       {shown.map((event, i) => {
@@ -324,9 +298,12 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
         // Markers come and go above and below a middle timeline, so its recording's label sits on the line.
         const isMiddle = track > 0 && track < processes.length - 1;
         const isOnLine = hasMarkers && isMiddle;
-        // The final challenge's payments cross below and to the left of the middle photo.
-        const isAside = isChallenge && isMiddle;
         const labelX = labelXs.get(event);
+        const [photoX, photoY] = isOnLine
+          ? [x - 48, y]
+          : isChallenge && isMiddle && event.cut
+            ? besidePhoto(x, y)
+            : [labelX ?? x, y + (track > 0 ? 1 : -1) * (height > 150 ? 17 : 13)];
         return (
           event.mark && (
             <g key={i}>
@@ -338,8 +315,8 @@ export function Diagram({ facts, width, height, time, only, hasMarkers }: Diagra
               />
               {!hasLabels || labelX === undefined ? null : event.cut ? (
                 <Chip
-                  x={isOnLine ? x - 48 : labelX + (isAside ? 42 : 0)}
-                  y={isOnLine ? y : y + (track > 0 && !isAside ? 1 : -1) * (height > 150 ? 17 : 13)}
+                  x={photoX}
+                  y={photoY}
                   text={event.mark.replace("records", "had")}
                   size={13}
                   hue="purple"

@@ -17,23 +17,23 @@ import {
   type PictureProps,
   type Point,
 } from "../../kit/index.ts";
+import { scaleOf } from "./Ledger.tsx";
 import { Coin } from "./Pipe.tsx";
 
-/** The times at the two ends of a timeline, in simulated µs. */
-const [FROM, TO] = [300_000, 2_750_000];
+/** The handle of a payment that is never sent waits at this time, in simulated µs. */
+const PARKED = 2_100_000;
 
 interface PlannerProps extends PictureProps<Town> {
   readonly photoTimes: readonly number[];
 }
 
-export function Planner({ facts: { banks }, photoTimes, width, height }: PlannerProps) {
+export function Planner({ facts: { banks, diagram }, photoTimes, width, height }: PlannerProps) {
   const { dialFor } = useEnvironment();
   const zoom = width < 500 || height < 250 ? 1 : 1.4;
   const isTall = height >= 250;
   const axis = isTall ? 22 : 0;
   const [w, h, band] = [width / zoom, height / zoom - axis, 32];
-  const [left, right] = [62, w - 10];
-  const xOf = (at: number) => left + ((right - left) * (at - FROM)) / (TO - FROM);
+  const { left, right, xOf } = scaleOf(diagram, w, h);
   const yOf = (i: number) => band + 40 + (i * (h - band - 80)) / (banks.length - 1);
   const cut = photoTimes.map((at, i): Point => [xOf(at), yOf(i)]);
   const edge = `${cut[0]![0]},${band} ${cut.join(" ")} ${cut.at(-1)![0]},${h}`;
@@ -41,14 +41,15 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
     const setting = `pay ${id}`;
     const dial = dialFor(setting);
     if (!dial) return [];
-    // Each bank pays the next one, and each option's label is its time in seconds.
+    // Each bank pays the next one, and each option's label is its time in seconds, or “Never.”
     const receiver = (sender + 1) % banks.length;
-    const timeOf = (option: number) => 1e6 * Number.parseFloat(dial.format(option));
+    const timeOf = (option: number) => 1e6 * Number.parseFloat(dial.format(option)) || PARKED;
     const { delay } = banks[receiver]!.inlets.find(({ from }) => from === id)!;
     const at = (option: number): Point => [xOf(timeOf(option)), yOf(sender)];
     const to: Point = [xOf(timeOf(dial.value) + delay), yOf(receiver)];
     const ticks = dial.stops.map((option) => ({ x: at(option)[0], text: dial.format(option) }));
-    return [{ setting, at, from: at(dial.value), to, stops: dial.stops.map(at), ticks }];
+    const isSent = timeOf(dial.value) !== PARKED;
+    return [{ setting, isSent, at, from: at(dial.value), to, stops: dial.stops.map(at), ticks }];
   });
   return (
     <>
@@ -79,7 +80,7 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
         ))}
         <Chip x={cut[0]![0]} y={yOf(0) - 25} text="photo" hue="purple" size={13} />
         <Chip x={cut.at(-1)![0]} y={h - 15} text="photo" hue="purple" size={13} />
-        {payments.map(({ setting, from, to, stops }) => (
+        {payments.map(({ setting, isSent, from, to, stops }) => (
           <g key={setting}>
             {stops.map(([cx, cy]) => (
               <circle
@@ -91,11 +92,13 @@ export function Planner({ facts: { banks }, photoTimes, width, height }: Planner
                 style={{ fill: SURFACE, stroke: color("blue") }}
               />
             ))}
-            <Arrow from={from} to={to} gap={3} hue="warning" width={3.5} />
+            {isSent && <Arrow from={from} to={to} gap={3} hue="warning" width={3.5} />}
           </g>
         ))}
-        {payments.map(({ setting, from, to }) => {
-          const [x, y] = along(from, to, from[1] < to[1] ? 0.33 : 0.14);
+        {payments.map(({ setting, isSent, from, to }) => {
+          const [x, y] = isSent
+            ? along(from, to, from[1] < to[1] ? 0.58 : 0.14)
+            : [from[0], from[1] + 26];
           return (
             <At key={setting} x={x} y={y}>
               <Coin text="10" radius={12} />

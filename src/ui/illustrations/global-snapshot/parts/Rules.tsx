@@ -20,27 +20,29 @@ export function Rules({ facts: { diagram }, width, time }: PictureProps<Town>) {
   const hasArrived = messages.some(
     ({ control, receipt, arrives }) => control && receipt !== null && time - arrives < GLOW,
   );
-  const size = isNarrow ? 13 : 16;
+  const size = isNarrow ? 13 : 14;
   return (
     <>
       <Chip
         x={x}
-        y={isNarrow ? 218 : 170}
+        y={isNarrow ? 218 : 166}
         text={
           isNarrow
             ? "1. Photo, markers,\nthen record pipes"
-            : "1. Start or first marker in:\ntake a photo, send markers,\nrecord incoming pipes"
+            : "Rule 1: Take a photo, send\nmarkers, and start recording."
         }
-        hue="purple"
-        look={isFirst ? "solid" : "soft"}
+        hue={isFirst ? "purple" : "gray"}
         size={size}
       />
       <Chip
         x={x}
-        y={isNarrow ? 259 : 231}
-        text={"2. Marker in? Stop\nrecording its pipe"}
-        hue="purple"
-        look={hasArrived ? "solid" : "soft"}
+        y={isNarrow ? 259 : 214}
+        text={
+          isNarrow
+            ? "2. Stop recording\nthe marker’s pipe"
+            : "Rule 2: Stop recording\nthe marker’s pipe."
+        }
+        hue={hasArrived ? "purple" : "gray"}
         size={size}
       />
     </>
