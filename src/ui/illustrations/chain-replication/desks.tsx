@@ -193,7 +193,7 @@ function Picture({
           y={height - (isTall ? 30 : 14)}
           text={
             waiting > 0
-              ? `Each second: ${roughly(answered)} answered, ${roughly(unanswered)} left waiting`
+              ? `Each second: about ${roughly(answered)} answered, ${roughly(unanswered)} left waiting`
               : "No one is left waiting"
           }
           hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}

@@ -32,22 +32,25 @@ export function Boards({ scene }: SceneProps) {
           size={13}
         />
       )}
-      {hasNotes && !one.isDown && !chain.includes(one.id) && (
-        <Chip
-          x={isCut(MASTER, one.id) && i < boards.length - 1 ? 70 : 0}
-          y={-14}
-          text={
-            isSilenced(one)
-              ? "stops answering"
-              : isOldTail(one) && !one.lease && i === boards.length - 1
-                ? "thinks it’s still the tail"
-                : "not in the chain"
-          }
-          hue={isSilenced(one) ? "good" : "warning"}
-          look="solid"
-          size={13}
-        />
-      )}
+      {/* Between two links to the master, this note would cover their scissors. The board already says “removed.” */}
+      {hasNotes &&
+        !one.isDown &&
+        !chain.includes(one.id) &&
+        !(isCut(MASTER, one.id) && i < boards.length - 1) && (
+          <Chip
+            y={-14}
+            text={
+              isSilenced(one)
+                ? "stops answering"
+                : isOldTail(one) && !one.lease && i === boards.length - 1
+                  ? "thinks it’s still the tail"
+                  : "not in the chain"
+            }
+            hue={isSilenced(one) ? "good" : "warning"}
+            look="solid"
+            size={13}
+          />
+        )}
       {hasNotes &&
         !isCraq &&
         !isLab &&
@@ -88,7 +91,12 @@ export function Boards({ scene }: SceneProps) {
         )}
       </Display>
       {isSilenced(one) && (
-        <Mark kind="check" x={board / 2 - (isLarge ? 2 : 8)} y={-4} size={isLarge ? 30 : 22} />
+        <Mark
+          kind="check"
+          x={board / 2 - (isLarge ? 2 : 8)}
+          y={Math.max(-4, (isLarge ? 17 : 13) - row.top)}
+          size={isLarge ? 30 : 22}
+        />
       )}
       {/* In a small picture, this badge would cover the scissors on the master's links. */}
       {isCraq && isLab && isLarge && !isForChild && !one.isDown && chain.includes(one.id) && (

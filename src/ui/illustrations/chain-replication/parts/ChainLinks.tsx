@@ -102,7 +102,7 @@ export function ChainLinks({ scene }: SceneProps) {
               <Arrow
                 from={isCopy ? ends.from : ends.to}
                 to={isCopy ? ends.to : ends.from}
-                hue="good"
+                hue={version ? "blue" : "good"}
                 width={3}
                 gap={4}
                 progress={
@@ -116,7 +116,7 @@ export function ChainLinks({ scene }: SceneProps) {
                   x={(xOf(a) + xOf(b)) / 2}
                   y={y + 15}
                   text={isCopy ? "copy" : (version?.label ?? "ack")}
-                  hue="good"
+                  hue={version ? "blue" : "good"}
                   size={isLarge ? 16 : 13}
                 />
               )}
