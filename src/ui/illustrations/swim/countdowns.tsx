@@ -66,7 +66,9 @@ function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
         ? width > 500 && !isForChild
           ? `Out at ${seconds(verdict.at)}, ${seconds(verdict.at - from)} after crashing`
           : `Took ${spanOf(verdict.at - from)}`
-        : "“I’m alive!”";
+        : isForChild
+          ? "Still playing!"
+          : "Stays in the game";
   return (
     <g>
       <Person id={member} x={LEFT / 2} y={-8} size={size} mood={mood} />

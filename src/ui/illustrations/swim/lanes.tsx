@@ -258,7 +258,7 @@ function BosLinks(props: Props) {
             <Text
               key={id}
               x={width / 2}
-              y={height / 2 + [-134, -32, 134][i]!}
+              y={height / 2 + [-144, -32, 144][i]!}
               text={
                 isDeaf !== isMute ? oneWay : isDeaf ? "Neither can hear" : `${id}’s link: no cut`
               }
