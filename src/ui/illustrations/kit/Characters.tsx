@@ -106,6 +106,8 @@ interface MachineProps extends Place {
   readonly height?: number;
   readonly hue?: Hue | undefined;
   readonly isLeader?: boolean;
+  /** Turns the crown gray, for a leader that doesn't know that it has been replaced. */
+  readonly isDeposed?: boolean;
   /** Overrides the run's state, for a picture of another moment. */
   readonly isDown?: boolean;
   /** Leaves out the child's face in the corner, because `children` already draw the character. */
@@ -183,7 +185,9 @@ export function Machine(props: MachineProps) {
           {children}
         </At>
       </Clickable>
-      {props.isLeader && !isDown && <Crown y={top - 8} size={26} />}
+      {props.isLeader && !isDown && (
+        <Crown y={top - 8} size={26} isGray={props.isDeposed ?? false} />
+      )}
       {isStopped && <Mark kind={isDown ? "cross" : "waiting"} x={right} y={top} />}
       {environment.you === id && !props.isUntagged && (
         <Chip y={low + 9} text="You" hue="blue" look="solid" size={13} />

@@ -24,7 +24,7 @@ import { Hourglass } from "./parts/Hourglass.tsx";
 import { PlanBars } from "./parts/PlanBars.tsx";
 import { isRoutine } from "./parts/routine.ts";
 import { Spared } from "./parts/Spared.tsx";
-import { isOldNews, isStale, isWithheld } from "./parts/stale.ts";
+import { isDeposed, isOldNews, isStale, isWithheld } from "./parts/stale.ts";
 import { Wall } from "./parts/Wall.tsx";
 
 interface Plan {
@@ -399,10 +399,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               width={plan.board[0]}
               height={plan.board[1]}
               isUnknown={deciding !== null && deciding !== desk.id}
-              isDeposed={
-                deciding === null &&
-                facts.desks.some(({ role, term }) => role === "leader" && term > desk.term)
-              }
+              isDeposed={deciding === null && isDeposed(desk, facts)}
               isCaughtUp={isLucky && desk.role === "follower" && desk.city === facts.show}
               hasMisled={hasMisled(desk)}
               isPlain={facts.usesLeases && !isLab}

@@ -14,7 +14,7 @@ import {
 import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyline.tsx";
 import { Board } from "./parts/Board.tsx";
 import { Spared } from "./parts/Spared.tsx";
-import { isStale, isWithheld } from "./parts/stale.ts";
+import { isDeposed, isStale, isWithheld } from "./parts/stale.ts";
 import { Wall } from "./parts/Wall.tsx";
 
 /** `sky` is the window's height, and `venues` is where the room for the cities begins. */
@@ -69,6 +69,7 @@ function Picture({ facts, width, height }: PictureProps<Airport>) {
           width={board[0]}
           height={board[1]}
           isUnknown={false}
+          isDeposed={isDeposed(facts.desks[0]!, facts)}
           isStale={isStale(facts.desks[0]!, facts)}
           hasMisled={facts.clients[0]!.state === "misled"}
         />

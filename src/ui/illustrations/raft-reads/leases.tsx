@@ -22,7 +22,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
-import { isOldNews } from "./parts/stale.ts";
+import { isDeposed, isOldNews } from "./parts/stale.ts";
 
 const WIDE = {
   banner: 88,
@@ -181,7 +181,9 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
           <Chip text="now" hue="ink" look="solid" size={13} />
         )}
       </At>
-      {desks.map(({ id, role, city }, i) => {
+      {desks.map((desk, i) => {
+        const { id, role, city } = desk;
+        const isGray = role === "leader" && isDeposed(desk, facts);
         const spans = chart.lines[i]!.spans.filter(({ state }) => state !== "open");
         const overlap = spans.find(({ tone }) => tone === "traitor");
         return (
@@ -194,13 +196,14 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
                 width={76}
                 height={50}
                 isLeader={role === "leader"}
+                isDeposed={isGray}
               >
                 <Text text={city ?? ""} size={16} />
               </Machine>
             ) : (
               <At x={25} y={yOf(i)}>
                 <Chip text={id} width={28} hue={role === "leader" ? "orange" : "blue"} size={13} />
-                {role === "leader" && <Crown y={-18} size={20} />}
+                {role === "leader" && <Crown y={-18} size={20} isGray={isGray} />}
               </At>
             )}
             {spans.map((span, j) => (

@@ -6,6 +6,10 @@ export function isStale({ city, commitIndex }: Desk, { show, desks }: Airport): 
   return city !== show && bookings.length > 0 && bookings.every(({ index }) => index > commitIndex);
 }
 
+/** Returns whether another server leads a later term than this one knows about. */
+export const isDeposed = ({ term }: Desk, { desks }: Airport): boolean =>
+  desks.some((other) => other.role === "leader" && other.term > term);
+
 /** Returns whether a stale server's check made a client time out, instead of giving that client the wrong city. */
 export const isWithheld = (desk: Desk, facts: Airport): boolean =>
   Boolean(desk.check) &&
