@@ -4,7 +4,7 @@ export const lab: LabGuide = {
   about: {
     five: "Each helper keeps a copy of the same list, and every line has a number. The head helper calls out each new line, and everyone follows the lines in order.",
     student:
-      "Alice and Bob book seats for their friends, and each request gets a [slot](term:slot) in the servers’ log. In Multi-Paxos, a leader runs phase 1 once for all slots, and then only phase 2 for each command.",
+      "Alice and Bob keep reassigning two seats. Each request gets a [slot](term:slot) in the log, and a seat’s latest booking wins. The leader runs phase 1 once, and then only phase 2 for each command.",
   },
   phoneHeight: 630,
   picture: "latest-slots",
