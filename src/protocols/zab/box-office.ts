@@ -288,7 +288,8 @@ export const locks = (["lock", "expired", "fenced"] as const).map((step): typeof
   figure: ({ tickets }): Illustration<Lock> => ({
     type: "illustration",
     name: "zab/backstage",
-    title: "The lowest number holds the lock",
+    title:
+      step === "fenced" ? "The band refuses an older lock" : "The lowest number holds the lock",
     facts: { step, tickets: tickets.filter(({ seat }) => seat <= 2) },
   }),
 }));
