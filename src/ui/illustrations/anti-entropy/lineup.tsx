@@ -56,7 +56,7 @@ function reportOn({ from, to, pairs }: Search): { text: string; hue: Hue } {
   const last = pairs.at(-1);
   if (last === undefined)
     return {
-      text: `A and B disagree on one of these ${to - from} rows.\nDrag the blue box over a group to check.`,
+      text: `A and B disagree on one of these ${to - from} rows.\nDrag the dot to pick a group to check.`,
       hue: "gray",
     };
   const news =

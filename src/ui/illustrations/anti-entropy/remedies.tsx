@@ -23,7 +23,7 @@ const ROWS = [
 ];
 /** What each remedy does for each row. */
 const NOTES = [
-  ["note resent", "note lost", "note lost", null],
+  ["note resent", "note expired", "note expired", null],
   [null, "Bob reads both", "never read", null],
   ["same", "same", "replaces Kiel", "same"],
 ];

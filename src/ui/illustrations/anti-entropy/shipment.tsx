@@ -231,7 +231,7 @@ function Picture(props: PictureProps<Shipment>) {
         x={width / 2}
         y={19}
         size={size}
-        text={`${facts.leaves} typical leaves of ${count(Math.ceil(total / facts.perLeaf))}, with ${count(facts.perLeaf)} rows each`}
+        text={`${count(facts.perLeaf)} rows per leaf (${facts.leaves} of ${count(Math.ceil(total / facts.perLeaf))} leaves shown)`}
       />
       <Shelves {...props} />
       <Truck {...props} />
