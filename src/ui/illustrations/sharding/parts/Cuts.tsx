@@ -90,7 +90,9 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
               x={x + 20}
               anchor="start"
               y={y}
-              text={ownerOf(map, start) === id ? `${id} starts at ${start}` : `${id} gets nothing`}
+              text={
+                ownerOf(map, start) === id ? `${id} starts at ${start}` : `No keys move to ${id}`
+              }
               points="right"
               hue={hueOfShard(id)}
               look="solid"
@@ -112,7 +114,7 @@ export function Attractions({ map, id, width }: MapProps & { readonly id: string
     <>
       <g opacity={pandas.length > 0 ? MELTED : 1}>
         {own(STORM).map((key, i, { length }) => (
-          <Explained key={key} as="Snowflake: 25 keys that the storm will hit">
+          <Explained key={key} as="Snowflake: a block of packages that the storm delays">
             <Emblem
               name="snowflake"
               x={((i - (length - 1) / 2) * width) / 4}
