@@ -151,7 +151,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             isHigh
             isElecting={isElecting(members)}
             shortfall={isForChild ? null : facts.shortfall}
-            mishap={facts.isLate && !isForChild ? "Paid late: $50 fee!" : null}
+            failure={facts.isLate && !isForChild ? "Paid late: $50 fee!" : null}
             isStuck={
               facts.isDeadlocked ||
               (focus === "votes" && !isAnnouncing && leadersOf(members).length > 1)

@@ -250,7 +250,7 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
           rent={rent}
           isBrief={!isWide}
           isStuck={isStuck}
-          mishap={hasWrongLeader(members) && !isForChild ? "Wrong leader!" : null}
+          failure={hasWrongLeader(members) && !isForChild ? "Wrong leader!" : null}
           isHidden={deciding !== null}
         />
       </At>

@@ -13,10 +13,10 @@ import {
 } from "../../kit/index.ts";
 import { Thing } from "./Things.tsx";
 
-/** The largest gap that a lane has room for, in ms. */
+/** The largest gap that a track has room for, in ms. */
 const MAX_GAP = 100;
 
-/** Returns how far the write and the read are from the finish, as fractions of a lane. */
+/** Returns how far the write and the read are from the finish, as fractions of a track. */
 export const gapsOf = (lead: number): number[] =>
   [-lead, lead].map((ms) => Math.min(1, Math.max(0, ms / MAX_GAP)));
 
@@ -29,24 +29,24 @@ interface PhotoFinishProps {
   readonly mood: Mood;
 }
 
-/** Draws two lanes that run from the origin to a finish line on the right. */
+/** Draws two tracks that run from the origin to a finish line on the right. */
 export function PhotoFinish({ value, lead, length, isWide, mood }: PhotoFinishProps) {
   const { isForChild } = useEnvironment();
-  const [lane, size] = isWide ? [42, 16] : [32, 13];
+  const [rowHeight, size] = isWide ? [42, 16] : [32, 13];
   const names = [value, isForChild ? "c2’s question" : "c2’s read"];
-  const [first, last] = [9 * size, length - lane / 2 - 4];
+  const [first, last] = [9 * size, length - rowHeight / 2 - 4];
   const gaps = lead === null ? [] : gapsOf(lead);
-  const square = lane / 4;
+  const square = rowHeight / 4;
   return (
     <>
       {names.map((name, i) => {
         const gap = gaps[i];
         return (
-          <At key={i} y={(i - 0.5) * lane}>
+          <At key={i} y={(i - 0.5) * rowHeight}>
             <rect
-              y={2 - lane / 2}
+              y={2 - rowHeight / 2}
               width={length}
-              height={lane - 4}
+              height={rowHeight - 4}
               rx={8}
               style={{ fill: tint("gray", 0.14) }}
             />
@@ -62,22 +62,22 @@ export function PhotoFinish({ value, lead, length, isWide, mood }: PhotoFinishPr
                 {i === 0 ? (
                   <>
                     <circle
-                      r={0.42 * lane}
+                      r={0.42 * rowHeight}
                       strokeWidth={2}
                       style={{ fill: SURFACE, stroke: color(hueOf(value)) }}
                     />
-                    <Thing value={value} size={0.6 * lane} />
+                    <Thing value={value} size={0.6 * rowHeight} />
                   </>
                 ) : (
-                  <Head id="c2" size={0.8 * lane} mood={mood} />
+                  <Head id="c2" size={0.8 * rowHeight} mood={mood} />
                 )}
               </At>
             )}
           </At>
         );
       })}
-      <At x={length} y={-lane}>
-        <rect width={2 * square} height={2 * lane} style={{ fill: SURFACE, stroke: EDGE }} />
+      <At x={length} y={-rowHeight}>
+        <rect width={2 * square} height={2 * rowHeight} style={{ fill: SURFACE, stroke: EDGE }} />
         {Array.from({ length: 8 }, (_, i) => (
           <rect
             key={i}

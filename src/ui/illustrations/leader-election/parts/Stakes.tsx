@@ -19,12 +19,12 @@ interface StakesProps {
   /** Replaces the verdict when the learner has missed an exercise's goal. */
   readonly shortfall?: string | null | undefined;
   /** Replaces the verdict when the rent is paid once, but something still went wrong. */
-  readonly mishap?: string | null;
+  readonly failure?: string | null;
 }
 
 /** Draws Maya's home and the rent that each leader pays, 190 by 150 units from the origin. A child sees each captain's ball. */
 export function Stakes(props: StakesProps) {
-  const { leaders, rent, isBrief, isHigh, isElecting, isStuck, isHidden, shortfall, mishap } =
+  const { leaders, rent, isBrief, isHigh, isElecting, isStuck, isHidden, shortfall, failure } =
     props;
   const { isForChild, isCut, isChallenge } = useEnvironment();
   const payers = isHidden ? [] : leaders;
@@ -45,8 +45,8 @@ export function Stakes(props: StakesProps) {
           isHigh ? "One leader pays" : `Maya pays $${rent}`,
         ][count] ??
         `${isSplit ? "Split brain: Maya pays" : isHigh ? `${count} leaders would pay` : "Maya pays"} $${(rent * count).toLocaleString("en-US")}!`);
-  const verdict = mishap ?? shortfall ?? outcome;
-  const isFine = count === 1 && !mishap;
+  const verdict = failure ?? shortfall ?? outcome;
+  const isFine = count === 1 && !failure;
   // A ring starts without a leader, so that isn't a failure until its election is stuck.
   const isPending = count === 0 && !isStuck && (!isHigh || isForChild || isElecting);
   const hue = isHidden ? "gray" : isPending || shortfall ? "warning" : isFine ? "good" : "bad";
