@@ -1,6 +1,5 @@
 /** This file draws the landscape, whose weather shows how the trip is going. */
 import { SCENERY, Scenery, tint, useEnvironment } from "../../kit/index.ts";
-import { SNOW } from "./Snowman.tsx";
 import type { Weather } from "./weather.ts";
 
 interface BackdropProps {
@@ -11,7 +10,6 @@ interface BackdropProps {
 }
 
 const PEAKS = [0.5, 0.12, 0.6, 0.3, 0.05, 0.4, 0.62, 0.1, 0.5];
-const GUSTS = 46;
 const COLORS = {
   calm: { sky: SCENERY.night, peaks: SCENERY.sky, ground: tint("blue", 0.07) },
   sunny: { sky: SCENERY.dawn, peaks: SCENERY.sky, ground: SCENERY.paper },
@@ -46,19 +44,6 @@ export function Backdrop({ width, height, horizon, weather = "calm" }: BackdropP
       )}
       <path d={`M0 ${horizon + 9} ${ridge.join(" ")} V${horizon + 9} Z`} style={{ fill: peaks }} />
       <Scenery y={horizon - 8} width={width} height={height - horizon + 8} rx={12} fill={ground} />
-      {weather === "stormy" && (
-        <path
-          d={Array.from(
-            { length: GUSTS },
-            (_, i) =>
-              `M${34 + ((i * 0.618) % 1) * (width - 42)} ${6 + (i / GUSTS) * (height - 24)}l-26 12`,
-          ).join("")}
-          strokeWidth={2}
-          strokeLinecap="round"
-          opacity={0.55}
-          style={{ stroke: SNOW }}
-        />
-      )}
     </>
   );
 }
