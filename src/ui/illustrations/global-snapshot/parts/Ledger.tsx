@@ -15,7 +15,7 @@ import {
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
-import { clearSpot, coverOf, labelSpot, type Line } from "./clear-spot.ts";
+import { clearSpot, coverOf, hatching, labelSpot, type Line } from "./clear-spot.ts";
 import { labelRow } from "./label-row.ts";
 import { Coin, Marker } from "./Pipe.tsx";
 
@@ -155,6 +155,26 @@ export function Diagram({ facts, width, height, time, only, hasMarkers, children
       [0, 24, -24, 40, -40].flatMap((dx) => [-19, 19].map((dy): Point => [x + dx, y + dy])),
       (at) => coverOf(at, [68, 26], [...payments, ...payments, ...sides]),
     );
+  const labels: { at: Point; box: Point; text: string; isBackward: boolean }[] = [];
+  for (const message of only === null && hasLabels ? messages : []) {
+    const { sending, receipt, arrives, crosses, label } = message;
+    const sentAt = events[sending]!.at;
+    // A payment in flight gets its label once its arrow is long enough to carry it.
+    if (!label || (receipt === null && time - sentAt < 0.7 * (arrives - sentAt))) continue;
+    const isBackward = crosses === "backward";
+    const box: Point = [measure(label, 13) + 14, 24];
+    const obstacles = [
+      ...sides,
+      ...layered.filter((one) => one !== message).flatMap(obstaclesOf),
+      ...labels.flatMap((earlier) => hatching(earlier.at, earlier.box)),
+    ];
+    const at = labelSpot(lineOf(message), obstacles, box, [left, width], {
+      share: isBackward ? 0.3 : 0.66,
+      // In a wide, flat diagram, a label beside its arrow would be far from it.
+      isOnArrow: !isNarrow && facts.view === "town",
+    });
+    labels.push({ at, box, text: label, isBackward });
+  }
   const shown = events.filter(
     ({ node, mark }) => (only === null || only === node) && (facts.isLab || mark !== "waits"),
   );
@@ -268,30 +288,9 @@ export function Diagram({ facts, width, height, time, only, hasMarkers, children
           </g>
         );
       })}
-      {only === null &&
-        hasLabels &&
-        messages.map((message, i) => {
-          const { sending, receipt, arrives, crosses, label } = message;
-          const send = events[sending]!;
-          // A payment in flight gets its label once its arrow is long enough to carry it.
-          const isShort = receipt === null && time - send.at < 0.7 * (arrives - send.at);
-          if (!label || isShort) return null;
-          const isBackward = crosses === "backward";
-          const [x, y] = labelSpot(
-            lineOf(message),
-            [...sides, ...layered.filter((one) => one !== message).flatMap(obstaclesOf)],
-            [measure(label, 13) + 14, 24],
-            [left, width],
-            {
-              share: isBackward ? 0.3 : 0.66,
-              // In a wide, flat diagram, a label beside its arrow would be far from it.
-              isOnArrow: !isNarrow && facts.view === "town",
-            },
-          );
-          return (
-            <Chip key={i} x={x} y={y} text={label} hue={isBackward ? "bad" : "warning"} size={13} />
-          );
-        })}
+      {labels.map(({ at: [x, y], text, isBackward }, i) => (
+        <Chip key={i} x={x} y={y} text={text} hue={isBackward ? "bad" : "warning"} size={13} />
+      ))}
       {shown.map((event, i) => {
         const [x, y] = pointOf(event);
         const track = trackOf(event.node);

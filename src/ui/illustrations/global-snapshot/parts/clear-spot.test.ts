@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { coverOf, labelSpot, type Line } from "./clear-spot.ts";
+import { coverOf, hatching, labelSpot, type Line } from "./clear-spot.ts";
 
 const line = (x1: number, y1: number, x2: number, y2: number): Line => [
   [x1, y1],
@@ -22,4 +22,9 @@ test("a label moves off the point where its arrow crosses the cut", () => {
 test("a label stays inside the picture", () => {
   const beside = { share: 0.5, isOnArrow: false };
   expect(labelSpot(line(340, 0, 340, 100), [], SIZE, [0, 370], beside)).toEqual([283, 50]);
+});
+
+test("a label doesn't overlap an earlier one", () => {
+  const [x, y] = labelSpot(ARROW, hatching([300, 50], SIZE), SIZE, [0, 700], ON_ARROW);
+  expect(Math.abs(x - 300) >= SIZE[0] || Math.abs(y - 50) >= SIZE[1]).toBe(true);
 });

@@ -15,6 +15,15 @@ export function coverOf([x, y]: Point, [width, height]: Point, lines: readonly L
     .length;
 }
 
+/** Returns lines that fill a box and a small margin, so that touching the box costs more than covering an arrow. */
+export function hatching([x, y]: Point, [width, height]: Point): Line[] {
+  const [across, down] = [width / 2 + 2 * STEP, height / 2 + 2 * STEP];
+  return Array.from({ length: 2 * down + 1 }, (_, i) => [
+    [x - across, y - down + i],
+    [x + across, y - down + i],
+  ]);
+}
+
 /** Returns the first of the spots that covers the least. */
 export function clearSpot<T>(spots: readonly T[], cover: (spot: T) => number): T {
   const covers = spots.map(cover);
