@@ -399,7 +399,7 @@ export function Row(props: RowProps) {
         <At x={xOf(train.nextIndex)} y={-car / 2}>
           <Explained as="nextIndex: the next entry that the leader will send">
             <path
-              d="M-8 -10 h16 l-8 12 Z"
+              d="M-8 -11 h16 l-8 9 Z"
               strokeWidth={1.5}
               style={{ fill: color("ink"), stroke: SURFACE }}
             />
