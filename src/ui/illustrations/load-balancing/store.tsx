@@ -10,10 +10,8 @@ import {
   color,
   EDGE,
   Emblem,
-  Envelope,
   Explained,
   FAINT,
-  Handle,
   Link,
   Mark,
   Person,
@@ -32,8 +30,12 @@ import { Backlog } from "./parts/Backlog.tsx";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Complaint } from "./parts/Complaint.tsx";
 import { Walker } from "./parts/Customer.tsx";
+import { Lever, useLever } from "./parts/Lever.tsx";
+import { Message } from "./parts/Message.tsx";
 import { servedBy, strandedAt } from "./parts/outcomes.ts";
+import { PRICE, Receipt } from "./parts/Receipt.tsx";
 import { Awning, Rope } from "./parts/Shopfront.tsx";
+import { Sign } from "./parts/Sign.tsx";
 
 const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
@@ -42,165 +44,19 @@ const ALGORITHMS: Readonly<Record<string, string>> = {
   "two-choices": "Two choices",
   weighted: "Weighted",
 };
-/** The settings that can have a lever, each with the start of its label. */
-const LEVERS = [
-  ["speed", "s1: "],
-  ["weight", "s1: "],
-  ["load", ""],
-] as const;
 const ORDINALS = ["1st", "2nd", "3rd", "4th", "5th"];
-/** What every payment costs, in dollars. */
-const PRICE = 20;
 /** The room that a customer's speech bubble takes in a line. */
 const BUBBLE = 110;
 
 const isCustomer = ({ label }: Traveler) => label.includes(" ");
 const isOutside = ({ from, to }: Traveler) => from === "c1" || to === "c1";
 
-/** Draws what the balancer knows about a server: its open requests, and its failed health checks. */
-function Sign({
-  counter: { fails, isOut },
-  count,
-  facts,
-  size,
-  isDown,
-  isRoomy,
-}: {
-  readonly counter: Counter;
-  readonly count: string | null;
-  readonly facts: Store;
-  readonly size: number;
-  readonly isDown: boolean;
-  /** Whether the tally of failed checks can take the place of the rope. */
-  readonly isRoomy: boolean;
-}) {
-  // Two failures take a server out, so a higher tally would only distract.
-  const failed = fails > 0 && fails < 3 && (
-    <Chip
-      x={isRoomy ? 26 : 22}
-      y={isRoomy ? 0 : 0.8 * size}
-      anchor="start"
-      text={`${fails} ${size > 30 ? `check${fails > 1 ? "s" : ""} ` : ""}missed`}
-      hue="warning"
-      look={isRoomy ? "solid" : "soft"}
-      size={isRoomy ? 16 : 13}
-    />
-  );
-  if (isOut)
-    return (
-      <>
-        <Explained as="Out of rotation: gets no new requests">
-          <Chip text="out" hue="gray" look="solid" size={14} />
-        </Explained>
-        {facts.hasChecks && failed}
-      </>
-    );
-  if (count)
-    return (
-      <Explained as={count !== "?" && "Open requests: sent to this server and not answered yet"}>
-        <circle
-          r={size / 2}
-          strokeWidth={2}
-          style={{ fill: SURFACE, stroke: count === "?" ? FAINT : EDGE }}
-        />
-        <Text text={count} size={Math.max(13, 0.55 * size)} />
-      </Explained>
-    );
-  if (!facts.hasChecks) return null;
-  if (isDown && fails === 0)
-    return (
-      <Explained as="Faded heart: the balancer doesn’t know that this server crashed">
-        <At opacity={0.35}>
-          <Emblem name="green-heart" size={0.85 * size} />
-        </At>
-        <Mark kind="alert" x={0.25 * size} y={0.2 * size} size={0.55 * size} />
-      </Explained>
-    );
-  return (
-    <>
-      <Explained as={fails === 0 && "Healthy: as far as the balancer knows"}>
-        <Emblem name={fails > 0 ? "broken-heart" : "green-heart"} size={0.85 * size} />
-      </Explained>
-      {failed}
-    </>
-  );
-}
-
-/** Draws a receipt with a line for each charge. */
-function Receipt({ charges }: { readonly charges: readonly string[] }) {
-  return (
-    <>
-      <path
-        d="M-42 -38 H42 V40 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 Z"
-        strokeWidth={1.8}
-        style={{ fill: SURFACE, stroke: EDGE }}
-      />
-      {charges.slice(0, 2).map((id, i) => (
-        <Text key={i} y={-25 + 17 * i} text={`${id}: $${PRICE}`} size={13} />
-      ))}
-      <Chip
-        y={17}
-        text={`Total $${PRICE * charges.length}`}
-        hue={charges.length > 1 ? "bad" : "gray"}
-        look={charges.length > 1 ? "solid" : "soft"}
-        size={14}
-      />
-    </>
-  );
-}
-
-/** Draws a message at the origin. A health check is a question mark, and its answer is a green envelope. */
-function Message({
-  message: { label, fate },
-  size,
-  isNamed,
-}: {
-  readonly message: Traveler;
-  readonly size: number;
-  readonly isNamed: boolean;
-}) {
-  const [kind, name] = label.split(" ");
-  const complaint = fate === "lost" && "lost";
-  return (
-    <>
-      {name ? (
-        <Walker
-          name={name}
-          size={size}
-          mood={complaint ? "sad" : kind === "For" ? "happy" : "neutral"}
-          isServed={kind === "For" && !complaint}
-        />
-      ) : kind === "Alive" ? (
-        <Explained as="Alive: a server’s reply to a health check">
-          <Envelope hue="good" size={0.6 * size} />
-        </Explained>
-      ) : (
-        <Explained as={kind === "Probe" && "Health check: “Are you alive?”"}>
-          <Mark kind="unknown" size={0.55 * size} />
-        </Explained>
-      )}
-      {(fate === "lost" || kind === "Refused") && (
-        <Mark kind="cross" x={0.6 * size} y={-0.4 * size} />
-      )}
-      {name && isNamed && (
-        <Chip
-          y={-0.72 * size - 10}
-          text={complaint ? `${name}: ${complaint}` : label}
-          size={13}
-          hue={complaint ? "bad" : kind === "For" ? "good" : "blue"}
-        />
-      )}
-    </>
-  );
-}
-
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
-  const { you, nodeOf, isLab, isForChild, isChallenge, dialFor, actionOn } = useEnvironment();
+  const { you, nodeOf, isLab, isForChild, isChallenge, actionOn } = useEnvironment();
   const { counters, picked, compared, algorithm, charges, payer, load } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
-  const lever = LEVERS.find(([id]) => dialFor(`set ${id}`));
-  const level = lever ? dialFor(`set ${lever[0]}`)!.value : 0;
+  const lever = useLever();
   const top = lever ? 29 : 8;
   // The role-play asks before the balancer samples A and C.
   const isSampled = (i: number) =>
@@ -217,10 +73,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   };
   const row = (height - top - 8) / counters.length;
   const yOf = (i: number) => top + (i + 0.5) * row;
-  const leverAt = (share: number): Point => [
-    checkoutsX + 96 + share * (width - checkoutsX - 114),
-    16,
-  ];
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
   const chart = isWide ? { width: 160, height: 90 } : { width: 82, height: 42 };
@@ -641,41 +493,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={isWide ? 15 : 13}
         />
       )}
-      {lever && (
-        <>
-          <Text
-            x={checkoutsX + 86}
-            y={16}
-            anchor="end"
-            text={
-              isForChild ? `s1’s ${lever[0]}` : `${lever[1]}${Math.round(100 * level)}% ${lever[0]}`
-            }
-          />
-          {[1, level].map((share, i) => (
-            <path
-              key={i}
-              d={`M${leverAt(0).join(" ")} L${leverAt(share).join(" ")}`}
-              strokeWidth={8}
-              style={{ stroke: i ? color("blue") : FAINT }}
-            />
-          ))}
-          {lever[0] === "load" &&
-            counters.map(({ id }, i) => (
-              <Explained key={id} as={isDown(id) && "Red segment: the crashed server’s capacity"}>
-                <rect
-                  x={leverAt(i / counters.length)[0]}
-                  y={7}
-                  width={(leverAt(1)[0] - leverAt(0)[0]) / counters.length}
-                  height={18}
-                  strokeWidth={2}
-                  fillOpacity={isDown(id) ? 0.45 : 0}
-                  style={{ fill: color("bad"), stroke: isDown(id) ? color("bad") : EDGE }}
-                />
-              </Explained>
-            ))}
-          <Handle setting={`set ${lever[0]}`} at={leverAt} isBare />
-        </>
-      )}
+      <Lever counters={counters} x={checkoutsX} width={width} />
     </>
   );
 }

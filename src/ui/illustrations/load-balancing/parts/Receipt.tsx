@@ -1,0 +1,27 @@
+import { Chip, EDGE, SURFACE, Text } from "../../kit/index.ts";
+
+/** What every payment costs, in dollars. */
+export const PRICE = 20;
+
+/** Draws a receipt with a line for each charge. */
+export function Receipt({ charges }: { readonly charges: readonly string[] }) {
+  return (
+    <>
+      <path
+        d="M-42 -38 H42 V40 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 l-10.5 -5 l-10.5 5 Z"
+        strokeWidth={1.8}
+        style={{ fill: SURFACE, stroke: EDGE }}
+      />
+      {charges.slice(0, 2).map((id, i) => (
+        <Text key={i} y={-25 + 17 * i} text={`${id}: $${PRICE}`} size={13} />
+      ))}
+      <Chip
+        y={17}
+        text={`Total $${PRICE * charges.length}`}
+        hue={charges.length > 1 ? "bad" : "gray"}
+        look={charges.length > 1 ? "solid" : "soft"}
+        size={14}
+      />
+    </>
+  );
+}
