@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import type { Airport } from "../../../../lessons/raft-reads/illustrations.ts";
 import { scenario } from "../../../../lessons/raft-reads/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
-import { isWithheld } from "./stale.ts";
+import { isDeposed, isWithheld } from "./stale.ts";
 
 test.each([
   ["2-a-leader-too-many.txt", 8.55, false],
@@ -12,4 +12,15 @@ test.each([
 ])("in %s at %d s, whether A has withheld a stale answer is %s", (run, time, expected) => {
   const { facts } = figureOf(play(scenario, run, time), "airport") as Illustration<Airport>;
   expect(isWithheld(facts.desks[0]!, facts)).toBe(expected);
+});
+
+test.each([
+  [3.95, []],
+  [8.55, ["n1"]],
+])("at %d s, the leaders that have been replaced are %j", (time, expected) => {
+  const run = play(scenario, "2-a-leader-too-many.txt", time);
+  const { facts } = figureOf(run, "airport") as Illustration<Airport>;
+  const leaders = facts.desks.filter(({ role }) => role === "leader");
+  expect(leaders).toHaveLength(expected.length + 1);
+  expect(leaders.filter((desk) => isDeposed(desk, facts)).map(({ id }) => id)).toEqual(expected);
 });
