@@ -150,3 +150,23 @@ test("a button scrolls to the entries that the pane cuts off", async ({ page }) 
   await expect(last).toBeInViewport({ ratio: 1 });
   await expect(more).toBeHidden();
 });
+
+test("that button is either whole or hidden, wherever the pane's edge falls", async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto("./#/raft-replication?scene=1.4");
+  await expect(legend(page).getByRole("listitem").first()).toBeAttached();
+  const more = page.getByRole("button", { name: "More symbols" });
+  // This margin pushes the whole legend just below the edge of the screen.
+  await legend(page).evaluate((list) => {
+    const box = list.parentElement!;
+    box.style.marginTop = "0";
+    box.style.marginTop = `${Math.max(0, innerHeight + 8 - box.getBoundingClientRect().top)}px`;
+  });
+  await expect(legend(page)).not.toBeInViewport();
+  await expect(more).toBeHidden();
+  await legend(page)
+    .getByRole("listitem")
+    .first()
+    .evaluate((first) => first.scrollIntoView({ block: "end" }));
+  await expect(more).toBeInViewport({ ratio: 0.95 });
+});

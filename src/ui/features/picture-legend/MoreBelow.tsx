@@ -1,17 +1,25 @@
-import { useEffect, useRef, useState } from "react";
+import { useEffect, useRef, useState, type RefObject } from "react";
 import styles from "./PictureLegend.module.css";
 
-/** Marks the end of the legend. While the pane's edge cuts that off, a button at the edge scrolls to it. */
-export function MoreBelow() {
-  const end = useRef<HTMLDivElement>(null);
-  const [isCut, setIsCut] = useState(false);
+function useIsInView(element: RefObject<Element | null>): boolean {
+  const [isInView, setIsInView] = useState(false);
   useEffect(() => {
     const observer = new IntersectionObserver((changes) =>
-      setIsCut(!changes.at(-1)!.isIntersecting),
+      setIsInView(changes.at(-1)!.isIntersecting),
     );
-    observer.observe(end.current!);
+    observer.observe(element.current!);
     return () => observer.disconnect();
-  }, []);
+  }, [element]);
+  return isInView;
+}
+
+/** Marks the end of the legend's list. While the pane's edge cuts through the list, a button at the edge scrolls to its end. */
+export function MoreBelow({ list }: { readonly list: RefObject<Element | null> }) {
+  const end = useRef<HTMLDivElement>(null);
+  // The button can't leave the legend, so it would be cut off too if the whole list were below the edge.
+  const isListInView = useIsInView(list);
+  const isEndInView = useIsInView(end);
+  const isCut = isListInView && !isEndInView;
   return (
     <>
       <div className={styles.more} hidden={!isCut}>

@@ -1,4 +1,4 @@
-import { useState } from "react";
+import { useRef, useState } from "react";
 import { useInPhase, usePage } from "../../components/lab-context.ts";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
@@ -23,6 +23,7 @@ export function PictureLegend() {
   const isPlaying = useInPhase("playing");
   const symbols = useSymbols(step, isPlaying);
   const tapped = useTappedPart(step);
+  const list = useRef<HTMLUListElement>(null);
   const [pointed, setPointed] = useState<{ entry: string; step: unknown } | null>(null);
   // The next step starts with a clear picture, even if the pointer or the focus hasn't moved.
   const lit = symbols.find(({ entry }) => entry === pointed?.entry && step === pointed.step);
@@ -33,7 +34,7 @@ export function PictureLegend() {
       <p aria-hidden="true">
         In the picture <small>Click one to find it</small>
       </p>
-      <ul aria-label="In the picture">
+      <ul ref={list} aria-label="In the picture">
         {symbols.map((symbol) => {
           const { entry, sample } = symbol;
           const point = (): void => setPointed({ entry, step });
@@ -60,7 +61,7 @@ export function PictureLegend() {
           );
         })}
       </ul>
-      <MoreBelow />
+      <MoreBelow list={list} />
       {lit ? (
         <Spotlight parts={lit.parts} />
       ) : (
