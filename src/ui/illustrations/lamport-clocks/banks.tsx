@@ -146,6 +146,8 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
     !isDown &&
     !isInLab &&
     (queue ? you === id : !props.facts.mail.some(({ operation }) => operation));
+  // Only one queue is drawn, so each piggy bank says whether it has an update waiting.
+  const isBehind = queue !== null && you === null && bank.waiting > 0 && !isDown;
   const isReplier = queue?.replier === id;
   const hasAcknowledged = props.messages.some(
     ({ from, label }) => from === id && label.startsWith("ack"),
@@ -179,7 +181,11 @@ function Saver({ bank, ...props }: Props & { readonly bank: Bank }) {
         />
       )}
       <At y={counter - 43 * piggy} opacity={isHidden || isDown ? 0.6 : 1}>
-        <Piggy text={isHidden ? "?" : bank.balance} scale={piggy} isCracked={isWrong} />
+        <Piggy
+          text={isHidden ? "?" : bank.balance + (isBehind ? " waiting" : "")}
+          scale={piggy}
+          isCracked={isWrong}
+        />
         {you === id && (
           <Clickable
             subject={{ type: "choice", label: APPLY }}

@@ -12,6 +12,7 @@ import {
   type Drawing,
 } from "../kit/index.ts";
 import { hueFor } from "./parts/people.ts";
+import { ExtraEvents, FinishLine } from "./parts/PhotoFinish.tsx";
 import { layOutRace, START, type RaceProps } from "./parts/race-layout.ts";
 import { RacePlan } from "./parts/RacePlan.tsx";
 import { RaceTrail } from "./parts/RaceTrail.tsx";
@@ -21,8 +22,8 @@ import { firstTrips } from "./parts/trips.ts";
 /** Draws what has happened so far. */
 function Run(props: RaceProps) {
   const { facts, time } = props;
-  const { banks, flights, applied, isSorted } = facts;
-  const { isForChild, isChallenge } = useEnvironment();
+  const { banks, flights, applied, isSorted, deadline } = facts;
+  const { isForChild } = useEnvironment();
   const { isWide, isTall, xAt, yOf, edgeOf } = layOutRace(props);
   const [first, last] = [banks[0]!.id, banks.at(-1)!.id];
   const updates = firstTrips(flights);
@@ -35,27 +36,22 @@ function Run(props: RaceProps) {
   });
   return (
     <>
+      <FinishLine {...props} />
       {acks.map(({ id, from, to, sent, arrives }) => {
-        // The final challenge has twelve acks, which would hide its updates if they stayed.
-        const stays =
-          isSorted && !isChallenge && applied.some((one) => one.id === to && one.at === arrives);
-        if (!stays && arrives <= time) return null;
+        // Acks would hide the updates if they stayed after arriving.
+        if (arrives <= time) return null;
         return (
-          <g key={id} opacity={stays ? 1 : 0.5}>
+          <g key={id} opacity={0.6}>
             <Explained
-              as={
-                isChallenge
-                  ? "Dashed arrow: an ack in flight"
-                  : stays && "Dashed arrow: an ack that ended a wait"
-              }
-              forChild={stays && "Dashed arrow: a card that says, “Got it!”"}
+              as="Dashed arrow: an ack in flight"
+              forChild="Dashed arrow: a card that says, “Got it!”"
             >
               <Arrow
                 from={edgeOf(from, to, sent)}
                 to={edgeOf(to, from, arrives)}
                 progress={(time - sent) / (arrives - sent)}
                 hue={hueFor(from)}
-                width={stays || isChallenge ? 2 : 1.2}
+                width={2}
                 isDashed
               />
             </Explained>
@@ -66,13 +62,20 @@ function Run(props: RaceProps) {
         <TripArrow key={update.id} trip={update} {...props} />
       ))}
       {isSorted &&
-        applied.map(({ id, origin }, i) => (
+        applied.map(({ id, origin, at }, i) => (
           <At key={id + origin} x={checks[i]!} y={yOf(id)}>
-            <Explained as="Applied: the wait for an update is over">
-              <Mark kind="check" size={checkSize} />
+            <Explained
+              as={
+                at > (deadline ?? Infinity)
+                  ? "Late: applied after the deadline"
+                  : "Applied: the wait for an update is over"
+              }
+            >
+              <Mark kind={at > (deadline ?? Infinity) ? "alert" : "check"} size={checkSize} />
             </Explained>
           </At>
         ))}
+      <ExtraEvents {...props} />
       <UpdateStones trips={updates} hasStamps={(isSorted || isTall) && !isForChild} {...props} />
       <Handle setting="set delay" at={(value) => edgeOf(last, first, START + value)} isBare />
     </>

@@ -17,7 +17,7 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Face, Friend } from "./parts/Friend.tsx";
-import { Piggy } from "./parts/Money.tsx";
+import { Piggy, Slip } from "./parts/Money.tsx";
 import { hueFor } from "./parts/people.ts";
 
 function Picture({ facts: { stamps, target, outcomes }, width, height }: PictureProps<Rig>) {
@@ -68,12 +68,14 @@ function Picture({ facts: { stamps, target, outcomes }, width, height }: Picture
               look="solid"
               size={font}
             />
-            <Text
-              y={1.07 * size}
-              text={line[place]!.operation}
-              hue={hueFor(id)}
-              size={1.5 * font}
-            />
+            <At y={1.1 * size} scale={1.25}>
+              <Slip
+                text={line[place]!.operation}
+                ts={null}
+                hue={hueFor(id)}
+                isLarge={width > 500}
+              />
+            </At>
           </At>
         );
       })}

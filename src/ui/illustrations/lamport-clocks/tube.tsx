@@ -16,10 +16,32 @@ import {
 import { Friend } from "./parts/Friend.tsx";
 import { hueFor } from "./parts/people.ts";
 
+function Letter({ stamp, radius }: { readonly stamp: string; readonly radius: number }) {
+  return (
+    <>
+      <rect
+        x={-radius}
+        y={-0.8 * radius}
+        width={2 * radius}
+        height={1.6 * radius}
+        rx={4}
+        style={{ fill: shade(hueFor("r")), stroke: SURFACE }}
+      />
+      <path
+        d={`M${-radius} ${-0.8 * radius} L0 ${-0.25 * radius} L${radius} ${-0.8 * radius}`}
+        strokeWidth={2}
+        style={{ fill: "none", stroke: SURFACE }}
+      />
+      <Text y={0.3 * radius} text={stamp} fill={SURFACE} size={0.85 * radius} />
+    </>
+  );
+}
+
 function Picture({ facts, width, height, messages }: PictureProps<Banks>) {
   const [size, font] = width > 500 ? [150, 24] : [80, 15];
   const [y, radius] = [0.56 * height, 1.3 * font];
-  const latest = messages.findLast(({ fate }) => fate === "arrived");
+  const received = messages.filter(({ fate }) => fate === "arrived");
+  const latest = received.at(-1);
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
@@ -54,23 +76,15 @@ function Picture({ facts, width, height, messages }: PictureProps<Banks>) {
         const progress = messages.find((one) => one.id === id)?.progress ?? 0;
         return (
           <At key={id} x={width - size - progress * (width - 2 * size)} y={y}>
-            <rect
-              x={-radius}
-              y={-0.8 * radius}
-              width={2 * radius}
-              height={1.6 * radius}
-              rx={4}
-              style={{ fill: shade(hueFor("r")), stroke: SURFACE }}
-            />
-            <path
-              d={`M${-radius} ${-0.8 * radius} L0 ${-0.25 * radius} L${radius} ${-0.8 * radius}`}
-              strokeWidth={2}
-              style={{ fill: "none", stroke: SURFACE }}
-            />
-            <Text y={0.3 * radius} text={String(ts)} fill={SURFACE} size={1.1 * font} />
+            <Letter stamp={String(ts)} radius={radius} />
           </At>
         );
       })}
+      {received.slice(-3).map(({ id, label }, i) => (
+        <At key={id} x={(1.4 + 2.3 * i) * radius} y={y + 0.55 * size + 2.1 * radius}>
+          <Letter stamp={label.replace("stamp ", "")} radius={radius} />
+        </At>
+      ))}
       {latest && (
         <Bubble
           x={size / 2}

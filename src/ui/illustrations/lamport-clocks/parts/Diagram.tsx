@@ -1,6 +1,6 @@
 /** A space-time diagram as a park: each person has a trail, events are stepping stones, and messages fly across. */
 import { useState, type ReactNode } from "react";
-import type { Stone, Trails } from "../../../../protocols/lamport-clocks/trails.ts";
+import type { Trails } from "../../../../protocols/lamport-clocks/trails.ts";
 import {
   At,
   Chip,
@@ -28,15 +28,12 @@ import {
   isAnsweredInOrder,
   isOffTarget,
   isOnTarget,
+  isTooLow,
   remarkOn,
 } from "./remarks.ts";
 import { letterOf, Signpost } from "./Signpost.tsx";
 import { AlarmClock, Counter, formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
-
-/** Returns whether a receive's timestamp fails to exceed its send's. */
-const isTooLow = ({ send, stamp }: Stone, { stones }: Trails): boolean =>
-  send !== null && stamp <= stones[send]!.stamp;
 
 /** Draws a person at the start of their trail, with their clock, their counter, or the secret. */
 function Walker({ id, offset, ...props }: TrailProps & Trails["people"][number]) {
@@ -172,6 +169,10 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
   ];
   const isLatest = labels === "stamps" && !facts.tracesPath && index === facts.stones.length - 1;
   const side = stone.node === people[0]!.id ? -1 : 1;
+  // The fog hides the arrow that would identify the reply.
+  const isReply = facts.hidesArrows && !isForChild && facts.posts[1]?.send === index;
+  // A cake needs a dark stone in both themes.
+  const fill = labels === "secret" ? `light-dark(${shade(hue)}, ${tint(hue, 0.35)})` : shade(hue);
   const note =
     labels === "clocks"
       ? stone.send === null && formatReading(reading, isForChild)
@@ -179,7 +180,9 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
         ? letterOf(index)
         : isWrong
           ? "too low!"
-          : isConcurrent && !isPickable && "concurrent";
+          : isReply
+            ? "reply"
+            : isConcurrent && !isPickable && "concurrent";
   const drawing = (
     <g transform={`translate(${pointOf(index).join(" ")})`}>
       {isLatest && !isWinner && <circle r={radius + 4} style={{ fill: SURFACE }} />}
@@ -202,12 +205,12 @@ function SteppingStone({ index, focus, pick, ...props }: StoneProps) {
           r={radius}
           strokeWidth={2}
           style={{
-            fill: isConcurrent ? tint(hue) : shade(hue),
+            fill: isConcurrent ? tint(hue) : fill,
             stroke: isConcurrent ? color(hue) : EDGE,
           }}
         />
         {labels === "secret" && stone.knowsSecret && (
-          <Emblem name="birthday-cake" size={1.3 * radius} />
+          <Emblem name="birthday-cake" size={1.45 * radius} />
         )}
         {text !== undefined && (
           <Text

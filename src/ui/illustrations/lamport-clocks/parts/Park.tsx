@@ -1,5 +1,5 @@
 /** The park behind a space-time diagram: a lawn, and a trail on which each person's line reaches up to the present. */
-import { At, Chip, color, SCENERY, Scenery, SURFACE } from "../../kit/index.ts";
+import { At, Chip, color, SCENERY, Scenery } from "../../kit/index.ts";
 import { hueFor } from "./people.ts";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
@@ -29,6 +29,7 @@ function Trail({
 }
 
 const PUFFS = 9;
+const FOG = `light-dark(${SCENERY.paper}, ${SCENERY.metal})`;
 
 /** Draws a bank of fog between neighboring trails, so that hidden messages don't look like missing ones. */
 export function Fog(props: TrailProps) {
@@ -42,10 +43,12 @@ export function Fog(props: TrailProps) {
           cx={(i + 0.5) * step}
           rx={0.65 * step}
           ry={(i % 2 === 0 ? 1.2 : 1.5) * radius}
-          style={{ fill: SURFACE }}
+          style={{ fill: FOG }}
         />
       ))}
-      <Chip x={(PUFFS * step) / 2} text="Any messages are hidden" size={isLarge ? 17 : 13} />
+      {row === 0 && (
+        <Chip x={(PUFFS * step) / 2} text="Any messages are hidden" size={isLarge ? 17 : 13} />
+      )}
     </At>
   ));
 }

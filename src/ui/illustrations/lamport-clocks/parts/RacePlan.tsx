@@ -1,5 +1,6 @@
 /** This part draws the final challenge's plan, in which the learner drags each update along its trail. */
 import { Handle, useEnvironment } from "../../kit/index.ts";
+import { ExtraEvents, FinishLine } from "./PhotoFinish.tsx";
 import { HEADROOM, layOutRace, START, type RaceProps } from "./race-layout.ts";
 import { TripArrow, UpdateStones } from "./RaceUpdates.tsx";
 import { plannedTrips } from "./trips.ts";
@@ -30,9 +31,11 @@ export function RacePlan(props: RaceProps) {
   const trips = plannedTrips([DEPOSIT, ...moves], links);
   return (
     <>
+      <FinishLine {...finished} />
       {trips.map((trip) => (
         <TripArrow key={trip.from + trip.to} trip={trip} {...finished} />
       ))}
+      <ExtraEvents {...finished} />
       <UpdateStones trips={trips} {...finished} />
       {moves.map(({ from }) => (
         <Handle key={from} setting={`update ${from}`} at={(sent) => [xAt(sent), yOf(from)]} />

@@ -1,6 +1,16 @@
 /** This part draws one friend's row in the race. */
 import type { Bank } from "../../../../protocols/lamport-clocks/banks.ts";
-import { At, Chip, color, Explained, SCENERY, Text, tint } from "../../kit/index.ts";
+import {
+  At,
+  Chip,
+  color,
+  Explained,
+  SCENERY,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
+import { isLate } from "./deadline.ts";
 import { Face } from "./Friend.tsx";
 import { Piggy } from "./Money.tsx";
 import { hueFor } from "./people.ts";
@@ -26,10 +36,12 @@ function waitsOf(id: string, { facts: { flights, applied }, time }: RaceProps) {
 
 /** Draws a friend, their trail with its waits, their updates in the order that they apply them, and their balance. */
 export function RaceTrail({ bank, ...props }: RaceProps & { readonly bank: Bank }) {
-  const { facts, width } = props;
+  const { facts, width, time } = props;
+  const { isForChild } = useEnvironment();
   const { isWide, isTall, left, right, half, xAt, rowOf } = layOutRace(props);
   const { id, error, applied, waiting, entries } = bank;
-  const mood = error !== 0 ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
+  const isUpset = error !== 0 || isLate(id, facts, facts.banks.length, time);
+  const mood = isUpset ? "sad" : applied > 0 && waiting === 0 ? "happy" : "neutral";
   const isBig = isWide && isTall;
   const isInline = isWide && !isTall;
   // A phone's counter goes under the name.
@@ -37,8 +49,10 @@ export function RaceTrail({ bank, ...props }: RaceProps & { readonly bank: Bank 
   const waits = waitsOf(id, props);
   const end = xAt(waits.at(-1)?.to ?? START);
   const own = facts.flights.find(({ from, operation }) => from === id && operation !== null);
-  // The label goes outside the arrows, once it's clear of the friend's own update.
-  const hasLabel = rowOf(id) !== 1 && end - xAt(own?.sent ?? START) > (isBig ? 88 : 78);
+  const waited = waits.reduce((sum, { from, to }) => sum + to - from, 0);
+  // The label goes outside the arrows and clear of the friend's own update. A deadline needs that space.
+  const hasLabel = rowOf(id) !== 1 && waits.length > 0 && facts.deadline === null;
+  const labelEnd = Math.max(end, xAt(own?.sent ?? START) + 104);
   // A crack means that the copies diverged, so missing a target together doesn't count.
   const isCracked = error !== 0 && facts.banks.some(({ balance }) => balance !== bank.balance);
   return (
@@ -57,7 +71,8 @@ export function RaceTrail({ bank, ...props }: RaceProps & { readonly bank: Bank 
         size={isBig ? 17 : 13}
         hue={hueFor(id)}
       />
-      {isTall && (
+      {/* Once an update has its stamp, the counter would only distract from it. */}
+      {isTall && !own && (
         <At x={isBig ? 120 : 26} y={isBig ? 0 : 30} scale={isBig ? 1 : 0.6}>
           <Explained as="Lamport clock: adds 1 for every send and receive, including acks">
             <Counter text={String(bank.clock)} hue={hueFor(id)} />
@@ -82,7 +97,13 @@ export function RaceTrail({ bank, ...props }: RaceProps & { readonly bank: Bank 
         </Explained>
       ))}
       {hasLabel && (
-        <Text x={end} y={(rowOf(id) - 1) * (half + 11)} anchor="end" text="waiting" size={13} />
+        <Text
+          x={labelEnd}
+          y={(rowOf(id) - 1) * (half + 11)}
+          anchor="end"
+          text={isTall || isForChild ? "waiting" : `waits ${(waited / 1e6).toFixed(1)} s`}
+          size={13}
+        />
       )}
       {entries.map(({ origin, number, operation, balance }, i) => (
         <Chip

@@ -3,6 +3,7 @@ import { At, Chip, Envelope, Mark, shade, SURFACE, Text, useEnvironment } from "
 import { Face } from "./Friend.tsx";
 import { hueFor } from "./people.ts";
 import { relativesOf } from "./relatives.ts";
+import { isTooLow } from "./remarks.ts";
 import { Counter, formatReading } from "./Timepieces.tsx";
 import { layOutTrails, type TrailProps } from "./trail-layout.ts";
 
@@ -56,7 +57,7 @@ function SortedChat(props: TrailProps) {
   );
 }
 
-/** Returns the path, or else how the latest event of `who` (or of anyone) got its timestamp. */
+/** Returns the path, or else how `who` (or anyone) got their latest timestamp, unless an earlier one was too low. */
 function sentenceOf(
   { facts, deciding }: TrailProps,
   who: string | null,
@@ -67,7 +68,8 @@ function sentenceOf(
     return path
       .map((i) => (labels === "stamps" ? `${stones[i]!.node}’s ${stones[i]!.stamp}` : letterOf(i)))
       .join(" → ");
-  const last = stones.findLast(({ node }) => who === null || node === who);
+  const events = stones.filter(({ node }) => who === null || node === who);
+  const last = events.find((stone) => isTooLow(stone, facts)) ?? events.at(-1);
   if (labels === "letters" || !last) return "Time runs from left to right →";
   const { node, stamp, previous, send } = last;
   if (deciding !== null) return `Your counter is ${stamp}.`;

@@ -1,6 +1,10 @@
 /** These functions decide how the friends react to the events on their trails. */
 import type { Stone, Trails } from "../../../../protocols/lamport-clocks/trails.ts";
 
+/** Returns whether a receive's timestamp fails to exceed its send's. */
+export const isTooLow = ({ send, stamp }: Stone, { stones }: Trails): boolean =>
+  send !== null && stamp <= stones[send]!.stamp;
+
 /** Returns whether this event has the timestamp that an exercise asks for. */
 export const isOnTarget = ({ node, stamp, send }: Stone, { target }: Trails): boolean =>
   node === target?.node && stamp === target.stamp && (send !== null) === target.isReceive;
