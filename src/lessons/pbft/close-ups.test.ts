@@ -34,7 +34,12 @@ test("a forged order is rejected only if signatures are on", () => {
 });
 
 test("a stable checkpoint replaces the log", () => {
-  expect(stamps(closeUp("checkpoint", "7-checkpoint", 3.02))).toEqual(["empty", "stable"]);
+  expect(closeUp("ledger", "7-checkpoint", 2.95)).toMatchObject({
+    facts: { checkpoint: { place: "Lima", signers: ["r1"] }, isStable: false },
+  });
+  expect(closeUp("ledger", "7-checkpoint", 3.02)).toMatchObject({
+    facts: { entries: { length: 4 }, checkpoint: { signers: { length: 3 } }, isStable: true },
+  });
 });
 
 test("Alice believes the two matching replies, not the lone one", () => {

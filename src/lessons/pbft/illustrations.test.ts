@@ -192,3 +192,29 @@ test.each([
 ])("the picture’s title names the rule in %s", (run, title) => {
   expect(figure("roads", run, 1)).toMatchObject({ title });
 });
+
+test("Alice keeps the lie, but she believes only the replies that match", () => {
+  const lie = { from: "r3", place: "Atlantis" };
+  expect(figure("piles", "2-a-lying-reply", 0.98)).toMatchObject({ facts: { replies: [] } });
+  expect(figure("piles", "2-a-lying-reply", 1.47)).toMatchObject({
+    facts: { replies: [lie], believed: null },
+  });
+  expect(figure("piles", "2-a-lying-reply", 1.51)).toMatchObject({
+    facts: { replies: [lie, { place: "Oslo" }, { place: "Oslo" }], believed: "Oslo" },
+  });
+});
+
+test("every backup rejects the forged request once it arrives", () => {
+  expect(figure("orders", "6-signed", 1.15)).toMatchObject({ facts: { rejectedBy: [] } });
+  expect(figure("orders", "6-signed", 1.25)).toMatchObject({
+    facts: { rejectedBy: { length: 3 } },
+  });
+});
+
+test("the timed picture knows when each reply arrived and which one was a lie", () => {
+  const start = "set workload off; latency all 100ms; lie r0>c1 reply forged";
+  const run = play(scenario, `${start}; at 1s client c1 write x Oslo`, 2);
+  expect(figureOf(run, "timed-banks")).toMatchObject({
+    facts: { replies: { r0: { isLie: true }, r1: { at: 1_500_000, isLie: false } } },
+  });
+});

@@ -13,12 +13,12 @@ import {
   type LessonVariant,
 } from "#sdk";
 import { client, KEY } from "../../protocols/pbft/client.ts";
-import { checkpoint, envelopes, evidence, replies } from "../../protocols/pbft/close-ups.ts";
+import { envelopes, evidence, ledger, piles, replies } from "../../protocols/pbft/close-ups.ts";
 import { labBanks, pattern, towns } from "../../protocols/pbft/banks.ts";
 import { audit, desks } from "../../protocols/pbft/desk.ts";
 import { inbox } from "../../protocols/pbft/inbox.ts";
 import { timedBanks, turns, waits } from "../../protocols/pbft/costs.ts";
-import { forgery } from "../../protocols/pbft/forgery.ts";
+import { forgery, orders } from "../../protocols/pbft/forgery.ts";
 import { health } from "../../protocols/pbft/health.ts";
 import { phases } from "../../protocols/pbft/figures.ts";
 import {
@@ -111,7 +111,9 @@ export const scenario = lesson({
     labBanks,
     replies,
     forgery,
-    checkpoint,
+    piles,
+    orders,
+    ledger,
     overlap,
     signatures,
     handover,

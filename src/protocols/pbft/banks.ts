@@ -67,6 +67,8 @@ export interface Banks {
   readonly isFoiled?: boolean;
   /** If it's set, the picture times the first request. */
   readonly wait?: { readonly asked: Micros; readonly answered?: Micros };
+  /** The replies to the timed request that have reached the client. */
+  readonly replies?: Readonly<Record<NodeId, { readonly at: Micros; readonly isLie: boolean }>>;
 }
 
 export interface Roads extends Pick<Banks, "banks" | "hidesLiars" | "isSplit"> {
@@ -202,19 +204,19 @@ function attackIn(world: World): Illustration<Banks> | Illustration<Roads> {
 /** The lesson's pictures of the banks. Each scene uses the one with the least detail that it needs. */
 export const towns = [
   honestBanks("logs", { detail: "logs" }),
-  honestBanks("logs-on-read", { detail: "logs", follows: 2 }),
   honestBanks("votes-on-read", { detail: "votes", follows: 2 }),
   honestBanks("votes", { detail: "votes" }),
   honestBanks("banks", { detail: "views" }),
   honestBanks("c-and-d", { detail: "views", between: ["r2", "r3"] }),
-  figureMetric("lies", (world) =>
-    banksIn(world, false, {
+  figureMetric("lies", (world) => ({
+    ...banksIn(world, false, {
       detail: "votes",
       phase: "pre-prepare",
       isForging: true,
       hidesLiars: true,
     }),
-  ),
+    title: "What will you tell each backup?",
+  })),
   honestBanks("proposals", { detail: "views", phase: "pre-prepare" }),
   figureMetric("silence", (world) => ({
     ...banksIn(world, false, { detail: "views", phase: "pre-prepare", hidesLiars: true }),
@@ -240,8 +242,15 @@ export const towns = [
     const picture = splitIn(world);
     return { ...picture, facts: { ...picture.facts, showsVotes: true } };
   }),
-  figureMetric("heist", heistIn),
-  figureMetric("convoy", (world) => ({ ...heistIn(world), name: "pbft/convoy" })),
+  figureMetric("heist", (world) => ({
+    ...heistIn(world),
+    title: "What if no one signs anything?",
+  })),
+  figureMetric("convoy", (world) => ({
+    ...heistIn(world),
+    name: "pbft/convoy",
+    title: "The same heist, twice",
+  })),
 ];
 
 export const labBanks = figureMetric("banks-lab", (world) =>

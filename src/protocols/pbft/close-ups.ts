@@ -7,12 +7,16 @@ import {
   valueColor,
   type Card,
   type Cards,
+  type Illustration,
   type NodeId,
   type World,
 } from "#sdk";
+import { banksIn, type Bank } from "./banks.ts";
 import type { Client } from "./client.ts";
 import { digestOf, nameOf, type PbftMessage, type Reply } from "./messages.ts";
 import { replicas } from "./selectors.ts";
+import { CHECKPOINT_PERIOD } from "./state.ts";
+import type { logEvents } from "./text.ts";
 
 const chip = (text: string) => ({ text, epoch: valueColor(text) });
 
@@ -108,40 +112,86 @@ export const replies = defineChecks().defineMetric<Delivered>({
   figure: repliesIn,
 });
 
+export interface Answers {
+  readonly client: NodeId;
+  readonly banks: readonly Bank[];
+  /** The replies to the client's read, in the order in which they arrived. */
+  readonly replies: readonly { readonly from: NodeId; readonly place: string }[];
+  readonly believed: string | null;
+}
+
+/** Sorts the replies to the first client's read by the city that they name. */
+export const piles = figureMetric("piles", (world): Illustration<Answers> => {
+  const node = clients.one(world);
+  const { operation, results = {}, last } = clients.getContext(node) ?? {};
+  const isRead = operation?.f === "read";
+  return {
+    type: "illustration",
+    name: "pbft/answers",
+    title: "Which answer can c1 believe?",
+    facts: {
+      client: node.spec.id,
+      banks: banksIn(world, false).facts.banks,
+      replies: Object.entries(isRead ? results : {}).map(([from, result]) => ({
+        from,
+        place: formatValue(result),
+      })),
+      believed: isRead && last?.operation.f === "read" ? formatValue(last.value) : null,
+    },
+  };
+});
+
+interface Shipment {
+  readonly seq: number;
+  readonly place: string;
+}
+
+export interface Ledger {
+  readonly id: NodeId;
+  readonly banks: readonly Bank[];
+  /** The requests up to the first checkpoint, including the ones that the replica has since forgotten. */
+  readonly entries: readonly Shipment[];
+  readonly checkpoint: { readonly place: string; readonly signers: readonly NodeId[] } | null;
+  readonly isStable: boolean;
+}
+
+const KEEPER = "r1";
+
 /** Shows the second replica's executed requests, and the signed checkpoint that replaces them. */
-export const checkpoint = figureMetric("checkpoint", (world) => {
-  const replica = replicas.getContext(replicas.all(world)[1]!);
-  if (!replica) return null;
-  const { id, done, stable, checkpoints, checkpointVotes } = replica;
-  const [seq, service] = Object.entries(checkpoints)[0] ?? [stable.seq, stable.service];
-  const isStable = seq === stable.seq;
-  const signers = isStable
-    ? Object.keys(stable.signatures)
-    : [id, ...Object.keys(checkpointVotes[Number(seq)] ?? {})];
-  const tokens = Object.entries(done).map(([n, digest]) => ({
-    ...chip(nameOf(digest)),
-    text: `#${n} ${nameOf(digest)}`,
-  }));
-  const log: Card =
-    tokens.length > 0
-      ? { tokens, tokensPerLine: 1 }
-      : { emblem: "wastebasket", state: "open", stamp: "empty" };
-  const summary: Card =
-    seq === 0
-      ? { value: "?", state: "open" }
-      : {
-          value: formatValue(service.value),
-          epoch: valueColor(formatValue(service.value)),
-          emblem: "scroll",
-          tokens: replica.replicas.map((text) => ({
-            text,
-            ...(signers.includes(text) ? { severity: "good" } : { state: "open" }),
-          })),
-          ...(isStable ? { severity: "good", stamp: "stable" } : { stamp: "signing" }),
-        };
-  const cards: Card[] = [
-    { title: "Log", ...log },
-    { title: "Checkpoint", link: { sign: "to" }, ...summary },
-  ];
-  return { type: "cards", title: `Inside ${id}`, rows: [{ cards }] };
+export const ledger = defineChecks<typeof logEvents>().defineMetric<readonly Shipment[]>({
+  id: "ledger",
+  current: true,
+  start: () => [],
+  on: {
+    log: {
+      executed: (entries, { seq, request }, { node }) =>
+        node === KEEPER && seq <= CHECKPOINT_PERIOD
+          ? [...entries, { seq, place: request }]
+          : entries,
+    },
+  },
+  // A figure is redrawn only when its metric's state changes, and any step can add a signature.
+  step: (entries) => [...entries],
+  read: () => [],
+  figure(entries, world): Illustration<Ledger> {
+    const node = world.node(KEEPER);
+    const { stable, checkpoints } = replicas.contextOrDisk(node);
+    const proven = stable && stable.seq > 0 ? stable : null;
+    const service = proven?.service ?? checkpoints?.[CHECKPOINT_PERIOD];
+    const votes =
+      proven?.signatures ?? replicas.getContext(node)?.checkpointVotes[CHECKPOINT_PERIOD];
+    const signers = [KEEPER, ...Object.keys(votes ?? {}).filter((id) => id !== KEEPER)];
+    return {
+      type: "illustration",
+      name: "pbft/ledger",
+      title: `When can ${KEEPER} forget its log?`,
+      facts: {
+        id: KEEPER,
+        banks: banksIn(world, false).facts.banks,
+        entries,
+        checkpoint: service ? { place: formatValue(service.value), signers } : null,
+        isStable: proven !== null,
+      },
+    };
+  },
 });

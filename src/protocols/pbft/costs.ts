@@ -1,6 +1,8 @@
 /** Collects the facts for the pictures of the time for which a primary can delay a request. */
 import { defineChecks, type Illustration, type Micros, type NodeId } from "#sdk";
 import { banksIn, type Bank, type Banks } from "./banks.ts";
+import { MADE_UP } from "./byzantine-behaviors.ts";
+import type { PbftMessage } from "./messages.ts";
 import { stallOf, TIMEOUT, timeoutOf } from "./replica.ts";
 import { replicas } from "./selectors.ts";
 import { primaryOf } from "./state.ts";
@@ -60,7 +62,7 @@ export const waits = defineMetric<Wait>({
 });
 
 /** One backup's wait for the first request in one view. */
-interface Turn extends Pick<Wait, "ended" | "isLate"> {
+interface Turn extends Pick<Wait, "heard" | "ended" | "isLate"> {
   readonly view: number;
   readonly began: Micros;
 }
@@ -83,8 +85,11 @@ export const turns = defineMetric<readonly Turn[]>({
   current: true,
   start: () => [],
   on: {
-    deliver: (all, { node, time }) =>
-      node === WAITER && all.length === 0 ? [{ view: 0, began: time }] : all,
+    deliver(all, { node, time, data }) {
+      if (node !== WAITER) return all;
+      if (all.length === 0) return [{ view: 0, began: time }];
+      return data.message.type === "PrePrepare" ? all.with(0, { heard: time, ...all[0]! }) : all;
+    },
     log: {
       entered: (all, { view }, { node, time }) =>
         node === WAITER && all.length < TURNS && all.at(-1)?.isLate
@@ -111,18 +116,28 @@ export const turns = defineMetric<readonly Turn[]>({
 });
 
 /** Shows the banks with a stopwatch for the first request, whose wait is the final challenge's score. */
-export const timedBanks = defineMetric<Pick<Banks, "wait">>({
+export const timedBanks = defineMetric<Pick<Banks, "wait" | "replies">>({
   id: "timed-banks",
   current: true,
   start: () => ({}),
   on: {
     call: (state, { time }) => ({ wait: { asked: time }, ...state }),
-    return: ({ wait }, { time }) => ({ wait: { answered: time, ...wait! } }),
+    return: (state, { time }) => ({ ...state, wait: { answered: time, ...state.wait! } }),
+    deliver(state, { time, peer, data }) {
+      const message = data.message as PbftMessage;
+      if (message.type !== "Reply") return state;
+      const reply = { at: time, isLie: message.result === MADE_UP };
+      return { ...state, replies: { [peer!]: reply, ...state.replies } };
+    },
   },
   step: (state) => ({ ...state }),
   read: () => [],
   figure(state, world): Illustration<Banks> {
     const picture = banksIn(world, false);
-    return { ...picture, facts: { ...picture.facts, ...state } };
+    return {
+      ...picture,
+      title: "How long can you keep c1 waiting?",
+      facts: { ...picture.facts, ...state },
+    };
   },
 });

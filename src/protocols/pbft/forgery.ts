@@ -5,10 +5,12 @@ import {
   ruleOn,
   valueColor,
   type Card,
+  type Illustration,
   type Message,
   type NodeId,
   type World,
 } from "#sdk";
+import { banksIn, type Bank } from "./banks.ts";
 import {
   assignmentText,
   checkpointText,
@@ -21,6 +23,7 @@ import {
 } from "./messages.ts";
 import { replicas } from "./selectors.ts";
 import { SIGNED } from "./state.ts";
+import type { logEvents } from "./text.ts";
 
 interface Forgery {
   readonly from: NodeId;
@@ -143,3 +146,24 @@ const tracker = defineChecks().defineMetric<Forgery | null>({
 
 /** The figure also depends on the messages in flight, so it’s redrawn as time passes. */
 export const forgery: typeof tracker = { ...tracker, current: true };
+
+export interface Orders {
+  readonly banks: readonly Bank[];
+  /** The backups that found a false signature on the primary's proposal. */
+  readonly rejectedBy: readonly NodeId[];
+}
+
+/** Shows which backups have caught the primary's forged request. */
+export const orders = defineChecks<typeof logEvents>().defineMetric<readonly NodeId[]>({
+  id: "orders",
+  current: true,
+  start: () => [],
+  on: { log: { forged: (ids, _, { node }) => [...new Set([...ids, node!])] } },
+  read: () => [],
+  figure: (rejectedBy, world): Illustration<Orders> => ({
+    type: "illustration",
+    name: "pbft/orders",
+    title: "Did c1 really sign that?",
+    facts: { banks: banksIn(world, false).facts.banks, rejectedBy },
+  }),
+});

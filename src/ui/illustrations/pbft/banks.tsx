@@ -28,6 +28,7 @@ import { clearOfBanks, Letter, linesOf } from "./parts/Letter.tsx";
 import { featured, hueOfLetter, inBackground, kindOf } from "./parts/letters.ts";
 import { Phases } from "./parts/Phases.tsx";
 import { Proposals } from "./parts/Proposals.tsx";
+import { ReplyNotice } from "./parts/ReplyNotice.tsx";
 import { StallBar } from "./parts/StallBar.tsx";
 import { Stopwatch } from "./parts/Stopwatch.tsx";
 import { Wire } from "./parts/Wire.tsx";
@@ -282,6 +283,16 @@ function Picture(picture: PictureProps<Banks>) {
               {...{ bank, isWide, isSplit, time, detail }}
               isBrief={!!between && banks.some(({ view }) => view > 0)}
               isShut={!!facts.hidesLiars && bank.isLiar}
+              notice={
+                wait &&
+                (bank.gold !== null || wait.answered !== undefined) && (
+                  <ReplyNotice
+                    gold={bank.gold}
+                    reply={facts.replies?.[bank.id]}
+                    {...{ wait, isWide }}
+                  />
+                )
+              }
             />
             {hasReplyTimes && (
               <Text

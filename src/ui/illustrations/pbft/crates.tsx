@@ -104,6 +104,9 @@ function Picture({ facts: { id, offers, signed, gold }, width, height }: Picture
           {isSunk ? <Seabed /> : <City name={gold} scale={3} />}
         </At>
       )}
+      {gold !== null && !isSunk && (
+        <Text x={0.84 * width} y={0.96 * height} text={gold} size={14 * scale} />
+      )}
       <Text x={0.53 * width} y={0.94 * height} text={`${id}’s gold`} size={14 * scale} />
       <At x={(gold === null ? 0.53 : 0.56) * width} y={0.82 * height} rotate={isSunk ? 20 : 0}>
         <Token

@@ -16,7 +16,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Building } from "./parts/Building.tsx";
+import { Building, Truck } from "./parts/Building.tsx";
+import { City } from "./parts/City.tsx";
 
 const LOOPS = {
   contest: [
@@ -29,7 +30,34 @@ const LOOPS = {
   ],
 } as const;
 
+const REFUSED = "Refused: this bank won’t sign a second request for the same number";
+const SIGNED = "Signature: this bank signed that city as #1";
+
 const LOTS = 8;
+const CITIES = ["Oslo", "Rome"] as const;
+
+interface VoteProps {
+  readonly city: string;
+  readonly y: number;
+  readonly isRefused: boolean;
+  readonly isWide: boolean;
+}
+
+/** Draws a small bank's signature for a city. A phone has room only for the city's color. */
+function Vote({ city, y, isRefused, isWide }: VoteProps) {
+  const hue = hueOf(city);
+  return (
+    <Explained as={isRefused ? REFUSED : SIGNED}>
+      {isWide ? (
+        <Chip y={y} text={city} hue={hue} look={isRefused ? "gone" : "solid"} size={14} />
+      ) : isRefused ? (
+        <Mark kind="cross" y={y} size={17} />
+      ) : (
+        <circle cy={y} r={7.5} style={{ fill: color(hue) }} />
+      )}
+    </Explained>
+  );
+}
 
 /** Returns a bank's name. In a handover, a bank in both loops also says what it does with its certificate. */
 function labelOf(id: string, { topic, shared, liars }: Overlap): string {
@@ -57,7 +85,8 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
   const size = Math.min(0.72 * room, 0.26 * height);
   const front = hasSignatures ? 0.17 * height : 0.55 * size;
   const road = 0.38 * height + 0.55 * size + 24;
-  const font = width > 500 ? 20 : 14;
+  const isWide = width > 500;
+  const font = isWide ? 20 : 14;
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
@@ -79,7 +108,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             <Chip
               x={x + span / 2}
               y={(0.1 + 0.67 * i) * height}
-              text={shared.length === 0 ? text.replace("Needed for", "Signed") : text}
+              text={hasLots ? `${CITIES[i]}: ${n - f - i * shared.length} of ${n - f} votes` : text}
               hue={hue}
               look="solid"
               size={font}
@@ -101,13 +130,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             <Chip y={0.27 * front} text="Oslo" hue={hueOf("Oslo")} look="solid" size={font - 1} />
           )}
           {hasSignatures && i >= f && (
-            <Explained
-              as={
-                shared.includes(id)
-                  ? "Refused: this bank won’t sign a second request for the same number"
-                  : "Signature: this bank signed that city as #1"
-              }
-            >
+            <Explained as={shared.includes(id) ? REFUSED : SIGNED}>
               <Chip
                 y={0.74 * front}
                 text="Rome"
@@ -117,19 +140,26 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
               />
             </Explained>
           )}
-          {hasSignatures && shared.includes(id) && (
-            <Bubble y={-0.28 * size} text="No!" hue="good" size={font} />
+          {topic === "contest" && shared.includes(id) && (
+            <Bubble y={-0.28 * size} text="No!" hue="good" size={hasLots && !isWide ? 13 : font} />
           )}
           {topic === "handover" && i < n - f && !liars.includes(id) && (
             <Explained as="Certificate: three banks signed the same request for the same number">
               <Emblem name="ticket" y={0.28 * size} size={0.7 * size} />
             </Explained>
           )}
-          {hasLots && shared.includes(id) && (
-            <Explained as="Check mark: an honest bank that’s in both quorums">
-              <Mark kind="check" y={0.28 * size} size={0.45 * size} />
-            </Explained>
-          )}
+          {hasLots &&
+            CITIES.map(
+              (city, k) =>
+                (k === 0 ? i < n - f : i >= f) && (
+                  <Vote
+                    key={city}
+                    y={front + (isWide ? 53 + 26 * k : 48 + 18 * k)}
+                    isRefused={k > 0 && shared.includes(id)}
+                    {...{ city, isWide }}
+                  />
+                ),
+            )}
         </At>
       ))}
       {Array.from({ length: lots - street.length }, (_, i) => (
@@ -151,6 +181,19 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
           <Handle setting="set replicas" at={(count) => [10 + room * count, road]} isBare />
         </>
       )}
+      {hasLots &&
+        isWide &&
+        CITIES.map((city, k) => (
+          <At key={city} x={k === 0 ? 52 : width - 52} y={height - 32}>
+            <City name={city} scale={1.7} />
+            <Text y={14} text={city} size={15} />
+            {(k === 0 || shared.length === 0) && (
+              <g transform={`scale(${k === 0 ? -1 : 1} 1) translate(-76 0)`}>
+                <Truck hue={hueOf(city)} />
+              </g>
+            )}
+          </At>
+        ))}
       <Text
         x={width / 2}
         y={0.85 * height}
@@ -159,7 +202,7 @@ function Picture({ facts, width, height }: PictureProps<Overlap>) {
             ? `Shared: n − 2f = ${n} − ${2 * f} = ${n - 2 * f}. Liars: f = ${f}.`
             : `In both loops: ${f} liar and ${shared.length} honest ${shared.length === 1 ? "bank" : "banks"}`
         }
-        size={width > 500 ? 18 : 13}
+        size={isWide ? 18 : 13}
       />
       <Chip
         x={width / 2}

@@ -17,15 +17,14 @@ import { Building, Truck } from "./parts/Building.tsx";
 
 const SECOND = 1_000_000;
 const ROWS = 3;
+const PHASES = ["pre-prepare", "prepare", "commit"];
 /** The time that a row covers. */
 const SPAN = 2 * SECOND;
 
-function verdictOf({ view, began, ended = began, isLate }: Turns["turns"][number]): string {
+function verdictOf({ began, ended = began, isLate }: Turns["turns"][number]): string {
   if (isLate === undefined) return "Waiting…";
   if (isLate) return "Too slow!";
-  const wait = `${(ended - began) / SECOND} s`;
-  // A later view's bar starts with the new-view message, which carries the pre-prepare.
-  return view === 0 ? `Done in ${wait}` : `Done! The last two phases took ${wait}.`;
+  return `Done in ${(ended - began) / SECOND} s!`;
 }
 
 function Picture({ facts: { turns }, width, height, time }: PictureProps<Turns>) {
@@ -33,6 +32,9 @@ function Picture({ facts: { turns }, width, height, time }: PictureProps<Turns>)
   const row = (height - 8) / ROWS;
   const left = 1.5 * size + 4;
   const lengthOf = (span: number) => ((width - left - 24) * Math.min(span, SPAN)) / SPAN;
+  // Every phase takes as long as the first pre-prepare did.
+  const [first] = turns;
+  const hop = first?.heard === undefined ? 0 : lengthOf(first.heard - first.began);
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
@@ -41,6 +43,8 @@ function Picture({ facts: { turns }, width, height, time }: PictureProps<Turns>)
         const hue = isLate === undefined ? "gray" : isLate ? "bad" : "good";
         const box = { x: left, y: 0.54 * row - bar / 2, height: bar, rx: 4 };
         const [filled, limit] = [lengthOf(Math.max(0, ended - began)), lengthOf(timeout)];
+        // A later view's bar starts with the new-view message, which carries the pre-prepare.
+        const phases = hop === 0 ? [] : PHASES.slice(view === 0 ? 0 : 1);
         return (
           <g key={view} transform={`translate(0 ${8 + i * row})`}>
             <Panel x={8} y={0} width={width - 16} height={row - 8} />
@@ -59,7 +63,28 @@ function Picture({ facts: { turns }, width, height, time }: PictureProps<Turns>)
               size={font}
             />
             <rect {...box} width={limit} style={{ fill: tint("gray") }} />
-            <rect {...box} width={filled} style={{ fill: color(hue) }} />
+            <rect {...box} width={filled} style={{ fill: tint(hue, 0.4) }} />
+            {phases.map((name, k) => (
+              <g key={name}>
+                <rect
+                  {...box}
+                  x={left + k * hop}
+                  width={hop}
+                  fill="none"
+                  strokeWidth={1.5}
+                  strokeDasharray={(k + 1) * hop > filled + 1 ? "4 4" : undefined}
+                  style={{ stroke: color(hue) }}
+                />
+                <Text
+                  x={left + k * hop + (width > 500 ? 10 : 3)}
+                  y={box.y + bar / 2}
+                  anchor="start"
+                  text={name}
+                  size={width > 500 ? 17 : 13}
+                  weight={500}
+                />
+              </g>
+            ))}
             <path
               d={`M${left + limit} ${box.y - 6} v${bar + 12}`}
               strokeWidth={3}

@@ -1,4 +1,5 @@
 /** One bank in the town: its ledger, the seals that it has counted, and its truck. */
+import type { ReactNode } from "react";
 import type { Bank, Banks, Tally } from "../../../../protocols/pbft/banks.ts";
 import {
   At,
@@ -88,10 +89,21 @@ interface BranchProps {
   readonly isSplit: boolean;
   readonly time: number;
   readonly detail: Banks["detail"];
+  /** If it's set, it takes the place of the seals and the vault. */
+  readonly notice?: ReactNode;
 }
 
 /** Draws a bank. The origin is the middle of its roof's lower edge. */
-export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }: BranchProps) {
+export function Branch({
+  bank,
+  isWide,
+  isShut,
+  isBrief,
+  isSplit,
+  time,
+  detail,
+  notice,
+}: BranchProps) {
   const { id, gold, request, proposal, hasCertificate } = bank;
   const { nodeOf, isForChild, isLab } = useEnvironment();
   const layout = isWide ? WIDE : NARROW;
@@ -114,7 +126,6 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
     ...(node?.view.rows ?? []),
     ...(request === "read" && !isLab && !isForChild ? [read] : []),
   ];
-  const hasCheckpoint = !isForChild && node?.view.rows?.some(({ text = "" }) => isCheckpoint(text));
   const hue = request === null ? "gray" : hueOf(request);
   // Three digits would run into the seals.
   const number =
@@ -194,46 +205,48 @@ export function Branch({ bank, isWide, isShut, isBrief, isSplit, time, detail }:
               />
             </Explained>
           ))}
-          {hasVotes ? (
-            <g>
-              <At y={seals}>
-                <Seals
-                  name={hasCertificate ? "certificate" : `votes${number}`}
-                  tally={bank.prepares}
-                  primary={proposal?.by}
-                  isTicket={hasCertificate}
-                  summary={hasCertificate && ticket}
-                  {...{ hue, layout }}
-                />
-              </At>
-              {(isLab || hasCertificate || bank.commits.needs === 0) && (
-                <At y={seals + line}>
-                  <Seals name={`commit${number}`} tally={bank.commits} hue={hue} layout={layout} />
+          {notice}
+          {!notice &&
+            (hasVotes ? (
+              <g>
+                <At y={seals}>
+                  <Seals
+                    name={hasCertificate ? "certificate" : `votes${number}`}
+                    tally={bank.prepares}
+                    primary={proposal?.by}
+                    isTicket={hasCertificate}
+                    summary={hasCertificate && ticket}
+                    {...{ hue, layout }}
+                  />
                 </At>
-              )}
-            </g>
-          ) : hasCheckpoint && !isLab ? (
-            <>
-              <Emblem name="camera" y={0.55 * height} size={0.42 * height} />
-              <Text y={0.87 * height} text="checkpoint" size={isWide ? 16 : 13} />
-            </>
-          ) : (
-            <At y={isWide ? 70 : 67} scale={isWide ? 1.1 : 0.62}>
-              <Explained
-                as={
-                  gold !== null &&
-                  !hasViews &&
-                  "Open vault: this bank has executed a request and shipped its gold"
-                }
-              >
-                {isForChild ? (
-                  <Emblem name={gold === null ? "memo" : "fountain-pen"} size={56} />
-                ) : (
-                  <Vault isOpen={gold !== null} />
+                {(isLab || hasCertificate || bank.commits.needs === 0) && (
+                  <At y={seals + line}>
+                    <Seals
+                      name={`commit${number}`}
+                      tally={bank.commits}
+                      hue={hue}
+                      layout={layout}
+                    />
+                  </At>
                 )}
-              </Explained>
-            </At>
-          )}
+              </g>
+            ) : (
+              <At y={isWide ? 70 : 67} scale={isWide ? 1.1 : 0.62}>
+                <Explained
+                  as={
+                    gold !== null &&
+                    !hasViews &&
+                    "Open vault: this bank has executed a request and shipped its gold"
+                  }
+                >
+                  {isForChild ? (
+                    <Emblem name={gold === null ? "memo" : "fountain-pen"} size={56} />
+                  ) : (
+                    <Vault isOpen={gold !== null} />
+                  )}
+                </Explained>
+              </At>
+            ))}
           {isWide && gold !== null && gold.length < 6 && !isChanging && !bank.hasMovedOn && (
             <At x={12} y={height + road + 2}>
               <City name={gold} />

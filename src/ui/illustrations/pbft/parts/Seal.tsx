@@ -9,20 +9,21 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
+const VOTE = "Seal: one bank’s vote for this request";
+
 interface SealProps {
   readonly voter: string | undefined;
   readonly hue: Hue;
   readonly size: number;
+  /** The text of the seal's entry in the legend. */
+  readonly legend?: string;
 }
 
 /** Draws a vote with its sender on it, or the empty place for a vote that hasn't arrived. */
-export function Seal({ voter, hue, size }: SealProps) {
+export function Seal({ voter, hue, size, legend = VOTE }: SealProps) {
   const { isForChild } = useEnvironment();
   return (
-    <Explained
-      as={!!voter && "Seal: one bank’s vote for this request"}
-      forChild={!!voter && "Stamp: this animal agrees"}
-    >
+    <Explained as={!!voter && legend} forChild={!!voter && "Stamp: this animal agrees"}>
       <circle
         r={size / 2}
         strokeWidth={1.5}
