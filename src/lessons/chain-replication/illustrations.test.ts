@@ -92,3 +92,9 @@ test("the lab marks a tail that the master replaced without its knowledge", () =
   };
   expect([4, 10].map(replacedAt)).toEqual([[], [["n3", "tail"]]]);
 });
+
+test("the picture without a master marks only the slow link", () => {
+  expect(figureOf(play(scenario, "2-anywhere.txt", 1.3), "boards")).toMatchObject({
+    facts: { hasMaster: false, slow: ["n2"] },
+  });
+});

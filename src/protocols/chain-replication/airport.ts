@@ -3,6 +3,7 @@ import {
   defineChecks,
   figureMetric,
   formatValue,
+  maxLatency,
   nodeSelectors,
   readMonotonic,
   ruleOn,
@@ -24,7 +25,7 @@ import type { logEvents } from "./text.ts";
 const masters = nodeSelectors<Master>(MASTER);
 
 /** The most servers, and writes per Sent list, that the picture has room for. */
-const MAX_BOARDS = 4;
+const MAX_BOARDS = 5;
 const MAX_SENT = 2;
 /** The lab's longer values fit on only this many boards. */
 const MAX_LAB_BOARDS = 3;
@@ -32,6 +33,8 @@ const MAX_LAB_BOARDS = 3;
 const GATES = ["12", "43", "7"];
 /** The most gate changes that are remembered during one of Bob's requests. */
 const MAX_CHANGES = 16;
+/** A link counts as slow if a message takes at least this long, in µs. */
+const SLOW_LINK = 400_000;
 
 /** A timer on one node's clock, which runs at `rate` times the real speed. `left` is in its µs, as of `Airport.now`. */
 export interface Countdown {
@@ -83,6 +86,9 @@ export interface Airport {
   /** The gates in the hall, from left to right. */
   readonly gates: readonly string[];
   readonly isLab: boolean;
+  readonly hasMaster: boolean;
+  /** The servers whose link to their successor is slow. */
+  readonly slow: readonly NodeId[];
 }
 
 const replicaOf = (node: NodeState): Replica => servers.contextOrDisk(node).replica ?? EMPTY;
@@ -144,6 +150,15 @@ function orderIn(world: World): readonly NodeId[] {
   return isOriginal ? all : [...chain, ...all.filter((id) => !chain.includes(id))];
 }
 
+function slowIn(world: World): readonly NodeId[] {
+  const indexes = chainIn(world).map((id) => world.node(id).index);
+  return chainIn(world).filter((_, i) => {
+    const next = indexes[i + 1];
+    const link = next === undefined ? null : world.network.link(indexes[i]!, next);
+    return link && maxLatency(link.conditions.latency) >= SLOW_LINK;
+  });
+}
+
 const airportIn = (world: World, directions: readonly Direction[], isLab = false): Airport => ({
   now: world.time,
   boards: orderIn(world)
@@ -159,6 +174,8 @@ const airportIn = (world: World, directions: readonly Direction[], isLab = false
   directions,
   gates: GATES,
   isLab,
+  hasMaster: true,
+  slow: slowIn(world),
 });
 
 interface Directions {
@@ -231,6 +248,16 @@ export const airport = airportOf("airport");
 /** Keeps CRAQ's labels in a run where a server answers without checking. */
 export const craqAirport = airportOf("craq-airport", { hasVersions: true });
 export const labAirport = airportOf("lab-airport", { isLab: true });
+
+/** Leaves out the master, for the scenes in which no server fails. */
+export const boardsOnly: typeof airport = {
+  ...airport,
+  id: "boards",
+  figure(heard, world): Illustration<Airport> {
+    const picture = airport.figure!(heard, world) as Illustration<Airport>;
+    return { ...picture, facts: { ...picture.facts, hasMaster: false } };
+  },
+};
 
 /** Labels a removed server by the master's decision, and leaves out leases, which the lesson teaches later. */
 export const repair: typeof airport = {

@@ -5,7 +5,7 @@ import type { ChainMessage } from "./messages.ts";
 import type { logEvents } from "./text.ts";
 
 const BOB = "c2";
-const [MAX_ROWS, MAX_READS] = [4, 2];
+const [MAX_ROWS, MAX_READS] = [5, 2];
 
 /** A period, which has no end while it lasts. */
 export interface Period {

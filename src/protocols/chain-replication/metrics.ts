@@ -26,6 +26,7 @@ import type { ChainMessage } from "./messages.ts";
 import { chainIn, LIMITS, servers } from "./invariants.ts";
 import {
   airport,
+  boardsOnly,
   countdowns,
   craqAirport,
   labAirport,
@@ -302,6 +303,7 @@ export const metrics = [
   desks,
   staleReads,
   airport,
+  boardsOnly,
   repair,
   craqAirport,
   labAirport,

@@ -29,6 +29,7 @@ import { LabClients } from "./parts/LabClients.tsx";
 import { Master } from "./parts/Master.tsx";
 import { Partition } from "./parts/Partition.tsx";
 import { remarkOf } from "./parts/remark.ts";
+import { Roof } from "./parts/Roof.tsx";
 import { useScene } from "./parts/scene.ts";
 
 /** The role-plays' choices that pass Bob's question to the last board. */
@@ -70,6 +71,7 @@ function Picture(props: PictureProps<Airport>) {
     !isLab &&
     !nodeOf("c2")?.waitingSince &&
     remarkOf({ directions, plane });
+  const isAliceStuck = you === null && !hasPartition && moodWhileWaiting("c1") === "worried";
   const remarkSide = width - bob[0] < 140 && !isLarge ? -1 : 1;
   const isEmptyGate = (gate: string) =>
     gate !== plane && directions.some((one) => one.gate === gate && !one.isRight);
@@ -88,7 +90,7 @@ function Picture(props: PictureProps<Airport>) {
           right={row.right - (isLarge ? 1.31 : 1.23) * board}
           left={(alice[0] + bob[0]) / 2 + 0.14 * person}
           top={row.top - 10}
-          turn={bottom + (isLarge ? 36 : 23)}
+          turn={bottom + (isLarge ? 36 : 17)}
           bottom={height}
         />
       )}
@@ -176,17 +178,17 @@ function Picture(props: PictureProps<Airport>) {
             style={{ fill: SCENERY.wood, stroke: EDGE }}
           />
           <Text x={alice[0]} y={height - 17} text="c1" />
-          {isLarge && hasAliceGivenUp && (
+          {isLarge && (hasAliceGivenUp || isAliceStuck) && (
             <Bubble
               x={alice[0] + 0.3 * person}
               y={standing - 0.8 * person}
               side="right"
-              text="I give up!"
-              hue="bad"
+              text={hasAliceGivenUp ? "I give up!" : "Hello? Anyone?"}
+              hue={hasAliceGivenUp ? "bad" : "warning"}
               size={14}
             />
           )}
-          <Master scene={scene} />
+          {facts.hasMaster ? <Master scene={scene} /> : <Roof scene={scene} />}
         </>
       )}
       <Boards scene={scene} />

@@ -20,12 +20,12 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Choice } from "./parts/Choice.tsx";
+import { WriteTrip } from "./parts/WriteTrip.tsx";
 
 /** The travelers in line stay calm until this time, in simulated µs. */
 const LONG_WAIT = 1_500_000;
 
 const numeral = (count: number) => count.toLocaleString("en-US");
-const roughly = (count: number) => numeral(100 * Math.round(count / 100));
 /** Returns a traveler's look. The first two looks belong to Alice and Bob. */
 const lookOf = (i: number) => 2 + (i % 6);
 
@@ -49,6 +49,7 @@ function Picture({
   // The final challenge has a lighter load, so it takes more travelers per desk to make a crowd.
   const perDesk = isChallenge ? 4 : 1;
   const waiting = Math.round((perDesk * unanswered) / capacity);
+  const backlog = (waiting * capacity) / perDesk;
   const isOpen = desks.some(({ rate }) => rate > 0);
   const isFedUp = time > LONG_WAIT;
   const step = Math.min(0.8 * person, (width - 20) / Math.max(1, waiting));
@@ -60,13 +61,17 @@ function Picture({
     0.13 * width,
     (head - 0.16 * width) / Math.max(1, Math.min(waiting, perRow) - 1),
   );
+  const lineStart = Math.min(
+    width - 0.5 * person,
+    Math.max(lastDesk, 0.5 * person + (waiting - 1) * step),
+  );
   const placeOf = (i: number) =>
     isTall
       ? {
           x: head - stride * (i < perRow ? i : 2 * perRow - 1 - i),
           y: i < perRow ? front : back,
         }
-      : { x: width / 2 + (i - (waiting - 1) / 2) * step, y: height - 52 };
+      : { x: lineStart - i * step, y: height - 52 };
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.night} />
@@ -90,7 +95,10 @@ function Picture({
           style={{ fill: "none", stroke: tint("indigo", 0.35) }}
         />
       )}
-      {isTall && isOpen && (waiting > 0 || isChallenge) && (
+      {isTall && isOpen && isChallenge && waiting === 0 && (
+        <WriteTrip chain={desks.map(({ id }) => id)} width={width} y={0.63 * height} />
+      )}
+      {isTall && isOpen && waiting > 0 && (
         <path
           d={`M${lastDesk} ${counter + 20} V${front + 0.3 * person} H${0.07 * width} V${back + 0.3 * person} H${0.94 * width}`}
           strokeWidth={0.5 * person}
@@ -193,8 +201,8 @@ function Picture({
           y={height - (isTall ? 30 : 14)}
           text={
             waiting > 0
-              ? `Each second: about ${roughly(answered)} answered, ${roughly(unanswered)} left waiting`
-              : "No one is left waiting"
+              ? `Each second: about ${numeral(load - backlog)} answered, ${numeral(backlog)} waiting`
+              : "No traveler is left waiting"
           }
           hue={waiting > desks.length / 2 ? "bad" : waiting > 0 ? "warning" : "good"}
           size={isTall && width > 500 ? 18 : 13}

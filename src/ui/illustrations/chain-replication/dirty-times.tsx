@@ -13,19 +13,22 @@ import {
   Scenery,
   Text,
   tint,
+  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Choice } from "./parts/Choice.tsx";
+import { Choice, distanceTo } from "./parts/Choice.tsx";
 
 /** How far back the timeline goes, in µs. */
 const WINDOW = 1_700_000;
 const TOP = 34;
+const ROLE_HUES = { head: "orange", middle: "blue", tail: "purple" } as const;
 
 const seconds = ({ from, to }: Period, time: number) =>
   `${(((to ?? time) - from) / 1e6).toFixed(2)} s`;
 
 function Picture({ facts: { rows, dirty, reads }, width, height, time }: PictureProps<DirtyTimes>) {
+  const { isPlanning } = useEnvironment();
   const isWide = width > 500;
   const [left, right, size, person] = isWide ? [116, width - 20, 19, 74] : [76, width - 8, 13, 46];
   const floor = height - (isWide ? 1.5 : 1.8) * person;
@@ -52,6 +55,15 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
         return (
           <g key={id}>
             <LabNode id={id} x={4} y={y - pitch / 2 + 2} width={left - 8} height={pitch - 4}>
+              <rect
+                x={8}
+                y={y - pitch / 2 + 4}
+                width={left - 16}
+                height={pitch - 8}
+                rx={6}
+                strokeWidth={2}
+                style={{ fill: tint(ROLE_HUES[role], 0.35), stroke: EDGE }}
+              />
               <Text x={left / 2} y={y} text={`${id}\n${role}`} size={size} />
             </LabNode>
             <g strokeWidth={2} style={{ stroke: EDGE }}>
@@ -72,6 +84,15 @@ function Picture({ facts: { rows, dirty, reads }, width, height, time }: Picture
                 />
               )}
             </g>
+            {isPlanning && (
+              <Text
+                x={left + 10}
+                y={y}
+                anchor="start"
+                text={`${distanceTo(i)} ms from c2`}
+                size={size}
+              />
+            )}
             {span && span.width > 3 * size && (
               <Text x={span.x + span.width / 2} y={y} text="dirty" size={size} />
             )}

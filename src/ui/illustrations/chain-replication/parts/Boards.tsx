@@ -10,8 +10,8 @@ import { stalenessOf } from "./staleness.ts";
 export function Boards({ scene }: SceneProps) {
   const { isCut, isForChild, you } = useEnvironment();
   const { deciding, boards, isCraq, isLab, directions, chain, row, hasStaff, isLarge } = scene;
-  const { facts, board, xOf, elapsed, isLeaseEnding, isRoomy, last, hasFoundPlane } = scene;
-  const hasNotes = isRoomy && !isForChild && deciding === null;
+  const { facts, board, xOf, elapsed, isLeaseEnding, last, hasFoundPlane } = scene;
+  const hasNotes = hasStaff && !isLab && !isForChild && deciding === null;
   /** Returns whether a server still acts as the tail after the master has removed it. */
   const isOldTail = ({ id, role, isDown }: Board): boolean =>
     you === null && role === "tail" && !isDown && !chain.includes(id);
@@ -36,7 +36,7 @@ export function Boards({ scene }: SceneProps) {
       {hasNotes &&
         !one.isDown &&
         !chain.includes(one.id) &&
-        !(isCut(MASTER, one.id) && i < boards.length - 1) && (
+        !(isCut(MASTER, one.id) && (!isLarge || i < boards.length - 1)) && (
           <Chip
             y={-14}
             text={
@@ -44,7 +44,9 @@ export function Boards({ scene }: SceneProps) {
                 ? "stops answering"
                 : isOldTail(one) && !one.lease && i === boards.length - 1
                   ? "thinks it’s still the tail"
-                  : "not in the chain"
+                  : isLarge
+                    ? "not in the chain"
+                    : "left out"
             }
             hue={isSilenced(one) ? "good" : "warning"}
             look="solid"
@@ -58,14 +60,20 @@ export function Boards({ scene }: SceneProps) {
         one.sent.some(({ gate }) => gate === leakOf(one)) && (
           <Chip
             y={-14}
-            text={`said ${leakOf(one)}, from its Sent list`}
+            text={`said ${leakOf(one)}${isLarge ? ", from its Sent list" : ""}`}
             hue="bad"
             look="solid"
             size={13}
           />
         )}
       {hasNotes && !isCraq && hasFoundPlane && last?.from === one.id && chain.at(-1) === one.id && (
-        <Chip y={-14} text={`said ${last.gate}: committed`} hue="good" look="solid" size={13} />
+        <Chip
+          y={-14}
+          text={`said ${last.gate}${isLarge ? ": committed" : ""}`}
+          hue="good"
+          look="solid"
+          size={13}
+        />
       )}
       <Display
         board={isOldTail(one) ? { ...one, isReplaced: true } : one}

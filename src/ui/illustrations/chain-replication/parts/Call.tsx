@@ -19,6 +19,7 @@ interface CallProps {
   readonly elbow: number;
   readonly hasLabel: boolean;
   readonly isAtGate: boolean;
+  readonly isRetry: boolean;
   /** The gate in the latest answer to a read, if that answer was stale. */
   readonly staleGate: string | null;
 }
@@ -32,6 +33,7 @@ export function Call({
   elbow,
   hasLabel,
   isAtGate,
+  isRetry,
   staleGate,
 }: CallProps) {
   const { actionOn, isCutEitherWay } = useEnvironment();
@@ -73,7 +75,7 @@ export function Call({
           x={hasIcon ? x + 24 : x}
           y={y}
           anchor={hasIcon ? "start" : "middle"}
-          text={label}
+          text={isRetry && isRequest ? `${label} again` : label}
           hue={hue}
           size={hasIcon ? 13 : 15}
         />

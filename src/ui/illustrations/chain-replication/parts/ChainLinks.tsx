@@ -4,6 +4,8 @@ import {
   Arrow,
   At,
   color,
+  Emblem,
+  Explained,
   Link,
   Text,
   useEnvironment,
@@ -46,7 +48,7 @@ function CutArc({ a, b, from, to, bend }: CutArcProps) {
 export function ChainLinks({ scene }: SceneProps) {
   const { isCut, isCutEitherWay, actionOn, isForChild } = useEnvironment();
   const { deciding, boards, isLab, chain, row, hasStaff, isLarge, board, xOf } = scene;
-  const { middle, bottom, known, recent, isRoomy, hasPartition } = scene;
+  const { facts, middle, bottom, known, recent, isRoomy, hasPartition } = scene;
   return boards.flatMap(({ id: a }, i) =>
     boards.slice(i + 1).map(({ id: b }, skipped) => {
       const isNext = chain.includes(a) && chain[chain.indexOf(a) + 1] === b;
@@ -97,6 +99,24 @@ export function ChainLinks({ scene }: SceneProps) {
       return (
         <g key={a + b}>
           {isNext && !isCut(a, b) && <Arrow {...ends} width={isLarge ? 6 : 4} gap={2} />}
+          {hasTrack && facts.slow.includes(a) && (
+            <Explained as="Snail: a slow link" forChild="Snail: notes are slow here">
+              {/* The snail is mirrored to face the way that writes travel. */}
+              <g transform={`translate(${(xOf(a) + xOf(b)) / 2} 0) scale(-1 1)`}>
+                <Emblem name="snail" y={y - (isLarge ? 34 : 27)} size={isLarge ? 40 : 26} />
+              </g>
+            </Explained>
+          )}
+          {/* These scissors are under the middle board, so they could seem to belong to it. */}
+          {isLab && skipped > 0 && (isLarge || !isForChild) && (
+            <Text
+              x={(xOf(a) + xOf(b)) / 2 + (isLarge ? 0 : 38)}
+              y={y + (isLarge ? 12 : 21)}
+              text={`${a} to ${b}`}
+              size={13}
+              hue="gray"
+            />
+          )}
           {trail && trail.fate !== "lost" && (
             <At y={0.24 * row.height}>
               <Arrow

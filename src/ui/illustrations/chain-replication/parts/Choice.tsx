@@ -1,7 +1,11 @@
 import { Chip, useEnvironment } from "../../kit/index.ts";
 
 /** These match the options of the third question in final-challenge.md. */
-const SERVERS = ["n1, 20 ms away", "n2, 40 ms away", "n3, 90 ms away", "random"];
+const DISTANCES = [20, 40, 90];
+const SERVERS = [...DISTANCES.map((ms, i) => `n${i + 1}, ${ms} ms away`), "random"];
+
+/** Returns how far Bob is from the server at this position in the chain, in ms. */
+export const distanceTo = (position: number) => DISTANCES[position] ?? 200;
 
 /** Names Bob's server in the bottom right corner of a wide picture, while the learner can choose it. */
 export function Choice({ width, height }: Record<"width" | "height", number>) {

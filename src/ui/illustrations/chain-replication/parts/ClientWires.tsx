@@ -1,6 +1,7 @@
 /** This file draws the wires between the clients and the departure boards. */
 import { Chip, FAINT, Link, useEnvironment, type Point } from "../../kit/index.ts";
 import { Call } from "./Call.tsx";
+import { isRetry } from "./retry.ts";
 import type { SceneProps } from "./scene.ts";
 
 /** Draws each client's latest message, on a wire to the board that it's talking to. */
@@ -67,28 +68,39 @@ export function ClientWires({ scene }: SceneProps) {
           // Alice's wire stays on her side of a partition.
           elbow={
             hasPartition && client === "c1" && portOf(server)[0] !== riser
-              ? bottom + (isLarge ? 13 : 10)
+              ? bottom + (isLarge ? 13 : 8)
               : elbow
           }
+          isRetry={client === "c1" && isRetry(message, known)}
           isAtGate={riser !== x}
           hasLabel={hasLabel}
         />
       );
-    return (
-      <g key={client}>
-        <path d={`M${riser} ${foot} V${elbow}`} strokeWidth={2} style={{ stroke: FAINT }} />
-        {wired.map(({ id }) => (
+    // Each wire turns at right angles, so that it can't be mistaken for the curved link between two servers.
+    const level = elbow + (client === "c2" && isLarge ? 10 : 0);
+    return wired.map(({ id }) => {
+      const [portX, portY] = portOf(id);
+      const isStraight = portX === riser;
+      // The scissors are halfway along the link, which ends early if they would meet the curved link's.
+      const isNearArc = !isLarge && riser < width / 3 && Math.abs(riser + portX - width) < 90;
+      const endX = isNearArc ? width - 110 - riser : portX;
+      return (
+        <g key={client + id}>
+          <path
+            d={`M${riser} ${foot} V${level} M${endX} ${level} H${portX} V${isStraight ? level : portY}`}
+            strokeWidth={2}
+            style={{ fill: "none", stroke: FAINT }}
+          />
           <Link
-            key={id}
             a={client}
             b={id}
-            from={[riser, elbow]}
-            to={portOf(id)}
+            from={[riser, level]}
+            to={[endX, isStraight ? portY : level]}
             messages={message ? [message] : []}
             hasLabel={hasLabel}
           />
-        ))}
-      </g>
-    );
+        </g>
+      );
+    });
   });
 }

@@ -63,7 +63,7 @@ export function Display({
   const screen = height - header - tray;
   const isWide = width > 110;
   // A narrow heading has to leave room for the plan's sticker.
-  const longestRole = isPlanning ? 4 : 6;
+  const longestRole = isPlanning ? 4 : 8;
   const hasVersions = isCraq && !isForChild;
   const hue =
     isDown || isReplaced || role === "removed"
@@ -122,6 +122,7 @@ export function Display({
         />
       )}
       <Text
+        x={hasVersions && !isWide && !isCrowded && !isHidden ? 11 : 0}
         y={header + screen / 2}
         text={isHidden ? "?" : (committed?.gate ?? "–")}
         size={0.72 * screen}
@@ -137,10 +138,10 @@ export function Display({
           fill={screenHue ? SURFACE : shade("gray")}
         />
       )}
-      {!isHidden && hasVersions && committed && (isWide || isTrayFull) && !isCrowded && (
+      {!isHidden && hasVersions && committed && !isCrowded && (
         <Explained as="Version: the write’s number, counting from the first">
           <Chip
-            x={left + (isWide ? 22 : 12)}
+            x={left + (isWide ? 22 : 20)}
             y={header + 15}
             text={`v${committed.seq}`}
             size={13}
@@ -206,7 +207,11 @@ export function Display({
               <Chip
                 x={-left - 5 - (sent.length - 1 - i) * Math.min(66, 0.47 * width)}
                 anchor="end"
-                text={hasVersions && (isWide || sent.length < 2) ? `v${seq}: ${gate}` : gate}
+                text={
+                  hasVersions && (isWide || (sent.length < 2 && width > 60))
+                    ? `v${seq}: ${gate}`
+                    : gate
+                }
                 width={0.36 * width}
                 hue={gate === leaked ? "bad" : hueOfGate(gate)}
                 look={gate === leaked ? "solid" : "open"}

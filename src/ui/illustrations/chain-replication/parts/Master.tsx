@@ -70,20 +70,21 @@ export function Master({ scene }: SceneProps) {
   const { actionOn, you } = useEnvironment();
   const { deciding, boards, isLab, isUninformed, chain, row, isLarge, xOf, master } = scene;
   const { flying, isSilent, members, elapsed, overdue, board } = scene;
-  // In a small picture, each link drops from a shared line, so that its scissors sit above its own server.
+  // In the lab or a small picture, each link drops from a shared line, so that its scissors sit above its own server.
+  const isFan = isLarge && !isLab;
   const portOf = (id: string) => xOf(id) + (isLarge ? 0 : 0.14 * board);
   return (
     <>
-      {!isLarge && (
+      {!isFan && (
         <path
-          d={`M${master[0]} 43 H${portOf(boards.at(-1)!.id)}`}
+          d={`M${Math.min(master[0], portOf(boards[0]!.id))} 43 H${portOf(boards.at(-1)!.id)}`}
           strokeWidth={2}
           style={{ stroke: FAINT }}
         />
       )}
       {boards.map((one) => {
         const [from, to]: [Point, Point] = [
-          [isLarge ? master[0] : portOf(one.id), 43],
+          [isFan ? master[0] : portOf(one.id), 43],
           [portOf(one.id), row.top],
         ];
         const orders = flying.filter(({ label }) => label.startsWith("chain "));
@@ -106,7 +107,7 @@ export function Master({ scene }: SceneProps) {
                   as="Heartbeat: tells the master that a server is alive"
                   forChild="Heart: “I’m awake!”"
                 >
-                  <Emblem name="green-heart" x={x} y={y} size={16} />
+                  <Emblem name="green-heart" x={x + (isLab ? 20 : 0)} y={y} size={16} />
                 </Explained>
               );
             })}

@@ -36,7 +36,7 @@ export function useScene({
   messages,
   deciding,
 }: PictureProps<Airport>) {
-  const { isCut, nodeOf } = useEnvironment();
+  const { isCut, nodeOf, you } = useEnvironment();
   const { boards, plane, isCraq, isLab } = facts;
   // A server doesn't know where Bob went, or what a master that it can't reach has decided.
   const directions = deciding === null ? facts.directions : [];
@@ -53,7 +53,8 @@ export function useScene({
     board / 2 +
     (slotOf(id) * (row.right - row.left - board)) / Math.max(1, boards.length - 1);
   const [middle, bottom] = [row.top + row.height / 2, row.top + row.height];
-  const gates = hasStaff || isLab ? facts.gates : facts.gates.slice(0, 2);
+  // Only the role-plays and the lab use the third gate.
+  const gates = isLab || (hasStaff && you !== null) ? facts.gates : facts.gates.slice(0, 2);
   const pitch = (width - 6 - hall.left) / gates.length;
   const gateAt = (gate: string) => hall.left + (Math.max(0, gates.indexOf(gate)) + 0.5) * pitch;
   const [first, last] = [directions[0], directions.at(-1)];
