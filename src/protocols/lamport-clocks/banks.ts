@@ -101,6 +101,8 @@ export interface Race {
   readonly delay: Micros;
   /** How long a trip takes on each link. Only the final challenge's picture has these, for drawing the plan. */
   readonly links: readonly Link[] | null;
+  /** When every balance has to be final, if there's a limit. */
+  readonly deadline: Micros | null;
 }
 
 /** The picture has room for this many processes, and for this many updates of each. */
@@ -251,7 +253,12 @@ function linksOf({ nodes, network }: World): Link[] {
 }
 
 /** Shows when the first updates leave and arrive, next to each balance. With a `target`, matching balances can still be wrong. */
-const raceOf = (id: string, title: string, span: Micros, goal: { target?: number } = {}) =>
+const raceOf = (
+  id: string,
+  title: string,
+  span: Micros,
+  goal: { target?: number; deadline?: Micros } = {},
+) =>
   defineChecks().defineMetric<Pick<Race, "flights" | "applied">>({
     id,
     current: true,
@@ -271,7 +278,16 @@ const raceOf = (id: string, title: string, span: Micros, goal: { target?: number
       const { banks, hasStamps: isSorted } = picture.facts;
       const delay = numberOf(world.settings.parameters["delay"]);
       const links = goal.target === undefined ? null : linksOf(world);
-      const facts = { banks, flights, applied, span, delay, isSorted, links };
+      const facts = {
+        banks,
+        flights,
+        applied,
+        span,
+        delay,
+        isSorted,
+        links,
+        deadline: goal.deadline ?? null,
+      };
       return { ...picture, name: "lamport-clocks/race", facts };
     },
   });
@@ -279,4 +295,8 @@ const raceOf = (id: string, title: string, span: Micros, goal: { target?: number
 export const races = [
   raceOf("race", "What happens first?", 1_100_000),
   raceOf("target-banks", "Will every piggy bank reach $310?", 1_400_000, { target: 310 }),
+  raceOf("deadline-banks", "Will every piggy bank reach $310 in time?", 1_800_000, {
+    target: 310,
+    deadline: 2_600_000,
+  }),
 ];
