@@ -46,3 +46,9 @@ test("the valley knows how many messengers carry each message", () => {
     facts: { copies: 10 },
   });
 });
+
+test("the calendar exists before the first dawn, so a toy keeps its handles while it restarts", () => {
+  expect(figureOf(play(scenario, "6-toy-copies.txt", 0.1), "calendar")).toMatchObject({
+    facts: { both: 0, alone: 0, nobody: 0, copies: 5 },
+  });
+});

@@ -267,19 +267,22 @@ export const calendar = {
   id: "calendar",
   read: () => [],
   plots: () => [],
-  figure({ tried }: Tally): Illustration<Calendar> | null {
+  figure({ tried }: Tally, world: World): Illustration<Calendar> {
+    // A toy restarts its run whenever a handle moves, so the picture has to exist before the first dawn.
     const now = tried.at(-1);
-    if (!now) return null;
+    const { confirmations, copies } =
+      now ?? settingOf(world, numberOf(world.settings.parameters["confirmations"]));
+    const shareOf = (end: keyof Probabilities) => (now ? percentOf(now, end) : 0);
     return {
       type: "illustration",
       name: "two-generals/calendar",
-      title: plural(nightsOf(now), "{n} night", "{n} nights"),
+      title: "How the nights end",
       facts: {
-        both: percentOf(now, "both"),
-        alone: percentOf(now, "alone"),
-        nobody: percentOf(now, "nobody"),
-        confirmations: now.confirmations,
-        copies: now.copies,
+        both: shareOf("both"),
+        alone: shareOf("alone"),
+        nobody: shareOf("nobody"),
+        confirmations,
+        copies,
       },
     };
   },

@@ -84,11 +84,14 @@ function Runners({
 
 function Picture({ facts, width, height }: PictureProps<Calendar>) {
   const [isTall, isNarrow] = [height > 250, width < 500];
-  const rows = isTall ? 5 : isNarrow ? 4 : 2;
-  const cell = ((width - 16) * rows) / 100;
+  const rows = isTall ? 5 : 4;
+  // A wide strip has its labels beside the squares, which leaves the squares more height.
+  const aside = isTall || isNarrow ? 0 : 176;
+  const cell = ((width - aside - 16) * rows) / 100;
+  const isCounting = ENDS.every(({ end }) => facts[end] === 0);
   const top = height - rows * cell - 8;
   const size = isNarrow ? 13 : isTall ? 22 : 16;
-  const ground = top - 3 * size - 4;
+  const ground = aside ? top : top - 3 * size - 4;
   // The lone attacks are rounded separately, because learners count those squares.
   const [won, lost] = [
     Math.min(Math.round(facts.both), 100 - Math.round(facts.alone)),
@@ -101,7 +104,11 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
       <Scenery y={ground - 14} width={width} height={height - ground + 14} fill={SCENERY.grass} />
       {!isTall && <Runners facts={facts} width={width} height={ground} />}
       {ENDS.map(({ end, name, hue, prop }, i) => (
-        <At key={end} x={(width * (i + 0.5)) / ENDS.length} y={ground}>
+        <At
+          key={end}
+          x={aside ? width - aside / 2 - 4 : (width * (i + 0.5)) / ENDS.length}
+          y={aside ? top - 8 + 28.5 * i : ground}
+        >
           {isTall && (
             <At y={-4} scale={scale}>
               {prop}
@@ -109,7 +116,8 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
           )}
           <Chip
             y={1.5 * size}
-            text={`${name}\n${facts[end]}%`}
+            text={`${name}${aside ? ": " : "\n"}${isCounting ? "…" : `${facts[end]}%`}`}
+            width={Math.max(0, aside - 10)}
             hue={hue}
             look="solid"
             size={size}
@@ -118,17 +126,11 @@ function Picture({ facts, width, height }: PictureProps<Calendar>) {
       ))}
       {Array.from({ length: 100 }, (_, i) => {
         const { hue } = ENDS[i < won ? 0 : i < won + lost ? 1 : 2];
+        const fill = isCounting ? SURFACE : hue === "gray" ? tint(hue, 0.55) : color(hue);
         const [x, y] = [9 + cell * Math.floor(i / rows), top + 3 + cell * (i % rows)];
         return (
           <Explained key={i} as="One square: 1% of the nights, colored by how they ended">
-            <rect
-              x={x}
-              y={y}
-              width={cell - 2}
-              height={cell - 2}
-              rx={cell / 6}
-              style={{ fill: hue === "gray" ? tint(hue, 0.55) : color(hue) }}
-            />
+            <rect x={x} y={y} width={cell - 2} height={cell - 2} rx={cell / 6} style={{ fill }} />
             {hue === "bad" && (
               <path
                 d="M3 3 L7 7 M7 3 L3 7"

@@ -1,8 +1,9 @@
-/** The two assumptions of the two generals' system model. */
+/** The three assumptions of the two generals' system model. */
 import {
   At,
   Bubble,
   Chip,
+  Emblem,
   ExampleTag,
   Person,
   SCENERY,
@@ -30,16 +31,23 @@ const ASSUMPTIONS = [
       <Person key={id} id={id} x={32 * i - 16} y={-21} size={42} mood="happy" />
     )),
   },
+  {
+    name: "Deadline",
+    text: "They must\nact at dawn.",
+    words: "Time’s up!",
+    top: -46,
+    prop: <Emblem name="rooster" y={-21} size={46} />,
+  },
 ];
 
 function Picture({ width, height }: PictureProps<null>) {
-  const [scale, font] = width > 500 ? [2.8, 23] : [1.7, 14];
+  const [scale, font] = width > 500 ? [2.8, 22] : [1.7, 13];
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.night} />
       <Scenery y={0.58 * height} width={width} height={height} fill={SCENERY.grass} />
       {ASSUMPTIONS.map(({ name, text, words, top, prop }, i) => (
-        <At key={name} x={width * (0.28 + 0.44 * i)} y={0.66 * height}>
+        <At key={name} x={width * (0.17 + 0.33 * i)} y={0.66 * height}>
           <At scale={scale}>{prop}</At>
           <Bubble y={top * scale} text={words} size={font} />
           <Chip y={1.6 * font} text={name} hue="blue" look="solid" size={font} />

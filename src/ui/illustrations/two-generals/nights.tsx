@@ -1,16 +1,15 @@
-/** The impossibility proof: one small space-time diagram per night, joined wherever a general can't tell two apart. */
+/** The impossibility proof. Nights that a general can't tell apart share a box, and an attack spreads from box to box. */
 import type { Proof, ProofNight } from "../../../protocols/two-generals/proof.ts";
 import {
   Arrow,
   At,
-  Bubble,
   Chip,
-  color,
   Emblem,
   Explained,
   Head,
+  Mark,
   SCENERY,
-  SURFACE,
+  Scenery,
   Text,
   tint,
   type Drawing,
@@ -19,290 +18,254 @@ import {
 } from "../kit/index.ts";
 import { Army, Tent } from "./parts/Armies.tsx";
 import { Captives } from "./parts/Messenger.tsx";
+import { ViewBox } from "./parts/ViewBox.tsx";
+import { nameOf, viewsOf } from "./parts/views.ts";
 
 const HUES: readonly Hue[] = ["cyan", "indigo"];
 /** The columns share the width, which is split at least this many ways. */
 const MIN_COLUMNS = 2;
 
-const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
+/** `rows` has the centers of the generals' boxes, and `row` is the height of each. The proof needs room for armies. */
+const LAYOUTS = {
+  wide: {
+    nights: { rows: [108, 392], row: 84 },
+    proof: { rows: [116, 302], row: 104 },
+  },
+  narrow: {
+    nights: { rows: [88, 290], row: 62 },
+    proof: { rows: [92, 222], row: 68 },
+  },
+};
 
-function placesOf({ width, height, facts }: PictureProps<Proof>) {
+function placesOf({ width, facts }: PictureProps<Proof>) {
   const isNarrow = width < 500;
-  const left = isNarrow ? 38 : 70;
-  // Each step compares two nights, which get more room than the others.
-  const latest = Math.min(facts.proven || Infinity, facts.nights.length) - 1;
-  const isCompared = (i: number) => i === latest || i === latest - 1;
-  const shares = Array.from({ length: Math.max(MIN_COLUMNS, facts.nights.length) }, (_, i) =>
-    !isNarrow && isCompared(i) ? 2.2 : 1,
-  );
-  const sumTo = (end: number) => shares.slice(0, end).reduce((sum, share) => sum + share, 0);
-  const xOf = (i: number) => left + ((width - left - 4) * sumTo(i)) / sumTo(shares.length);
+  const { rows, row } = LAYOUTS[isNarrow ? "narrow" : "wide"][facts.proven ? "proof" : "nights"];
+  const [left, font] = isNarrow ? [42, 13] : [76, 19];
+  const column = (width - left - 6) / Math.max(MIN_COLUMNS, facts.nights.length);
   return {
     isNarrow,
     left,
-    latest,
-    isCompared,
-    xOf,
-    tracks: [0.33 * height, 0.73 * height],
-    reach: 0.15 * height,
+    font,
+    column,
+    rows,
+    row,
+    xOf: (night: number) => left + night * column,
+    /** The edges of the boxes that face each other. */
+    edges: [rows[0]! + row / 2, rows[1]! - row / 2],
   };
-}
-
-interface InboxProps {
-  readonly side: number;
-  readonly received: number;
-  readonly isNarrow: boolean;
-}
-
-/** Lists what one general received in a night, which is all that they have to go on. */
-function Inbox({ side, received, isNarrow }: InboxProps) {
-  const own = Array.from({ length: received + 1 }, (_, number) => number).filter(
-    (number) => number % 2 !== side,
-  );
-  const names = own.map(nameOf).join(isNarrow ? ",\n" : ", ");
-  return (
-    <Chip
-      text={`got\n${names || "nothing"}`}
-      hue={HUES[side]}
-      look={own.length > 0 ? "soft" : "open"}
-      width={isNarrow ? 62 : 118}
-      size={isNarrow ? 13 : 19}
-    />
-  );
 }
 
 interface NightProps extends PictureProps<Proof> {
   readonly night: ProofNight;
-  readonly column: number;
-  readonly isCompared: boolean;
 }
 
-function Night({ night, column, isCompared, ...props }: NightProps) {
-  const { isNarrow, tracks, reach } = placesOf(props);
-  const { received, last, isLost, attacks } = night;
-  const step = (column - 26) / (last + 1);
-  const sent = night.night === null ? 0 : Math.min(last, received + 1) + 1;
+function fateOf({ night, received, last, isLost }: ProofNight): string {
+  if (night === null) return "silence";
+  if (received === last) return "all arrive";
+  return isLost ? `${nameOf(received + 1)} lost` : "";
+}
+
+/** Draws one night's messages between the generals' boxes. The origin is the middle of the night's column. */
+function Messages({ night: { night, received, last, isLost }, ...props }: NightProps) {
+  const { isNarrow, column, edges } = placesOf(props);
+  const step = (0.8 * column) / (last + 1);
   const flying = props.messages.find(({ fate }) => fate === "flying");
-  const horizon = tracks[0]! - reach;
-  const isRoomy = !isNarrow && isCompared;
-  // A phone has room to label only the two nights that are being compared.
-  const hasLabels = !isNarrow || isCompared;
-  // The general who has to join on this night never heard of the attack.
-  const isBlind = (side: number) => side === 1 && received < 0;
-  const title = night.night === null ? "No plan" : `Night ${night.night}`;
+  const hasLabels = column > 150 && props.facts.nights.slice(-2).some((one) => one.night === night);
+  const cage = isNarrow ? 0.6 : 0.95;
+  return Array.from({ length: Math.min(last, received + 1) + 1 }, (_, number) => {
+    const [from, to] = [edges[number % 2]!, edges[1 - (number % 2)]!];
+    const [x, hasArrived] = [number * step - 0.4 * column, number <= received];
+    const hue = number === 0 ? "orange" : "blue";
+    const progress = hasArrived ? 1 : isLost ? 0.58 : (flying?.progress ?? 0);
+    return (
+      <g key={number}>
+        <Arrow
+          from={[x, from]}
+          to={[x + step, to]}
+          gap={3}
+          hue={hue}
+          width={isNarrow ? 2.5 : 3.5}
+          progress={progress}
+          label={hasLabels && progress >= 0.28 ? nameOf(number) : undefined}
+          labelAt={0.28}
+        />
+        {!hasArrived && isLost && (
+          <At x={x + 0.75 * step} y={from + 0.77 * (to - from) + 25 * cage} scale={cage}>
+            <Captives count={1} hue={hue} direction={1} />
+          </At>
+        )}
+      </g>
+    );
+  });
+}
+
+/** Draws what a perfect protocol must do on one night, and why. The origin is the middle of the night's column. */
+function Decisions({ night: { attacks, sameFor }, ...props }: NightProps) {
+  const { isNarrow, column, rows, row, edges, font } = placesOf(props);
+  const yOf = (side: number) => rows[side]! + 0.15 * row;
+  if (!attacks)
+    return rows.map((_, side) => <Mark key={side} kind="unknown" y={yOf(side)} size={0.3 * row} />);
+  const isAlone = !attacks[0];
+  const clearance = isNarrow ? 17 : 42;
   return (
     <>
-      <rect
-        x={3}
-        y={6}
-        width={column - 6}
-        height={props.height - 12}
-        rx={10}
-        style={{ fill: night.night === null ? tint("bad", 0.1) : SCENERY.night }}
-        opacity={night.night === null ? 1 : 0.7}
-      />
-      <path
-        d={`M3 ${horizon} q${(column - 6) / 4} -18 ${(column - 6) / 2} 0 t${(column - 6) / 2} 0 V${props.height - 16} q0 10 -10 10 H13 q-10 0 -10 -10 Z`}
-        style={{ fill: `color-mix(in srgb, ${SCENERY.grass} 45%, ${SURFACE})` }}
-      />
-      <Text x={column / 2} y={24} text={title} size={isNarrow ? 13 : 17} />
-      {isRoomy && (
-        <path
-          d="M6 -15 A16 16 0 1 0 14 8 A13 13 0 0 1 6 -15"
-          transform={`translate(${column / 2 - 43} 24) scale(0.5)`}
-          style={{ fill: "var(--star)" }}
-        />
-      )}
-      {tracks.map((y) => (
-        <path
-          key={y}
-          d={`M13 ${y} H${column - 13}`}
-          strokeWidth={14}
-          style={{ stroke: SCENERY.sand }}
-        />
-      ))}
-      {Array.from({ length: sent }, (_, number) => {
-        const [from, to] = [tracks[number % 2]!, tracks[1 - (number % 2)]!];
-        const [x, hasArrived] = [13 + number * step, number <= received];
-        const hue = number === 0 ? "orange" : "blue";
-        const progress = hasArrived ? 1 : isLost ? 0.62 : (flying?.progress ?? 0);
-        return (
-          <g key={number}>
-            <Arrow
-              from={[x, from]}
-              to={[x + step, to]}
-              gap={7}
-              hue={hue}
-              progress={progress}
-              isLost={!hasArrived && isLost && !isRoomy}
-              label={isNarrow || !isCompared || progress < 0.39 ? undefined : nameOf(number)}
-              labelAt={0.39}
-            />
-            {isRoomy && !hasArrived && isLost && (
-              <At x={x + 0.62 * step + 6} y={from + 0.76 * (to - from) + 20} scale={0.8}>
-                <Captives count={1} hue={hue} direction={1} isCaptured />
-              </At>
-            )}
-            {hasArrived && (
-              <Explained
-                as="Received: a message that reached this general"
-                forChild="Dot: a plane that landed"
-              >
-                <circle
-                  cx={x + step}
-                  cy={to}
-                  r={7}
-                  strokeWidth={2}
-                  style={{ fill: color(hue), stroke: SURFACE }}
-                />
-              </Explained>
-            )}
-          </g>
-        );
-      })}
-      {night.night === null && (
-        <At x={column / 2} y={0.6 * props.height}>
-          <Head id={props.facts.generals[0]!} mood="asleep" size={isNarrow ? 30 : 54} />
-          {isNarrow ? (
-            <Text y={-42} text={"sends\nnothing"} size={13} />
+      {attacks.map((isAttacking, side) => (
+        <At key={side} y={yOf(side)}>
+          {!isAttacking ? (
+            <At y={0.25 * row} scale={row / 95}>
+              <Tent hue={HUES[side]!} />
+            </At>
+          ) : isNarrow ? (
+            <Emblem name="crossed-swords" size={30} />
           ) : (
-            <Bubble y={-36} text={"Not tonight.\nI’ll send nothing."} size={16} />
-          )}
-        </At>
-      )}
-      {!attacks &&
-        hasLabels &&
-        tracks.map((y, side) => (
-          <At key={side} x={column / 2} y={y + (side === 0 ? -0.8 : 0.8) * reach}>
-            <Inbox side={side} received={received} isNarrow={isNarrow || !isCompared} />
-          </At>
-        ))}
-      {attacks?.map((isAttacking, side) => (
-        <At key={side} x={column / 2} y={tracks[side]! + (side === 0 ? -1 : 1) * reach - 8}>
-          <Explained
-            as={attacks[0] === true && "Forced attack: what a perfect protocol would have to do"}
-          >
-            {!isNarrow && isAttacking ? (
-              <At y={15} scale={0.66}>
-                <Army hue={HUES[side]!} hasFallen={!attacks[0]} />
-              </At>
-            ) : isAttacking ? (
-              <Emblem name={attacks[0] ? "crossed-swords" : "skull"} size={24} />
-            ) : (
-              <At y={isNarrow ? 10 : 16} scale={isNarrow ? 0.5 : 0.9}>
-                <Tent hue={HUES[side]!} />
-              </At>
-            )}
-          </Explained>
-          {hasLabels && (
-            <Text
-              y={isNarrow ? 20 : 28}
-              text={
-                !isAttacking
-                  ? "in camp"
-                  : attacks[0]
-                    ? night.sameFor === 1 - side
-                      ? isBlind(side) && isRoomy
-                        ? "joins without the plan!"
-                        : "must join"
-                      : "attacks"
-                    : "alone!"
-              }
-              hue={
-                !isAttacking
-                  ? undefined
-                  : !attacks[0]
-                    ? "bad"
-                    : isBlind(side)
-                      ? "warning"
-                      : undefined
-              }
-              size={isNarrow ? 13 : 15}
-            />
+            <At x={isAlone ? 12 : 0} y={isAlone ? 14 : 24} scale={isAlone ? 0.7 : 0.85}>
+              <Explained as={!isAlone && "Army: a perfect protocol would have to attack"}>
+                <Army hue={HUES[side]!} hasFallen={isAlone} />
+              </Explained>
+            </At>
           )}
         </At>
       ))}
+      {sameFor !== null && (
+        <Explained as="Looks the same: this general must make the same decision">
+          <Arrow
+            from={[clearance - column, yOf(sameFor)]}
+            to={[-clearance, yOf(sameFor)]}
+            hue={HUES[sameFor]}
+            width={isNarrow ? 3.5 : 5}
+          />
+        </Explained>
+      )}
+      {sameFor !== null && !isAlone && (
+        <>
+          <Arrow
+            from={[0, edges[sameFor]!]}
+            to={[0, edges[1 - sameFor]!]}
+            gap={2}
+            hue={HUES[sameFor]}
+            width={isNarrow ? 3.5 : 5}
+          />
+          <Chip
+            y={(edges[0]! + edges[1]!) / 2 + (sameFor === 0 ? -7 : 7)}
+            text={isNarrow ? "must\njoin" : `${props.facts.generals[1 - sameFor]} must join`}
+            hue={HUES[sameFor]}
+            look="solid"
+            size={isNarrow ? 13 : 14}
+          />
+        </>
+      )}
+      <Emblem name={isAlone ? "skull" : "trophy"} y={0.87 * props.height} size={2.2 * font} />
+      <Text y={0.955 * props.height} text={isAlone ? "Alone!" : "Victory"} size={font} />
     </>
   );
 }
 
-function Picture(props: PictureProps<Proof>) {
+/** Draws a general and a box for each group of nights that look the same to them. */
+function Row({ side, ...props }: PictureProps<Proof> & { readonly side: number }) {
   const { generals, nights, proven } = props.facts;
-  const { isNarrow, left, latest, isCompared, xOf, tracks, reach } = placesOf(props);
-  // An arrow carries this general's decision over to the night that looks the same.
-  const forced = proven > 0 ? (nights[latest]?.sameFor ?? null) : null;
-  const newest = nights.at(-1);
-  // Before the proof, a badge joins the inboxes of the general who can't tell the last two nights apart.
-  const matching = proven === 0 && newest?.isLost ? newest.sameFor : null;
-  const decisionOf = (side: number) => tracks[side]! + (side === 0 ? -reach : reach) - 8;
+  const { isNarrow, left, column, rows, row, font, xOf } = placesOf(props);
+  const id = generals[side]!;
+  const isDoomed = side === 1 && nights.at(-1)?.night === null;
+  return (
+    <At y={rows[side]!}>
+      <Head
+        id={id}
+        x={left / 2}
+        y={-0.6 * font}
+        mood={isDoomed ? "sad" : "neutral"}
+        size={2.3 * font}
+      />
+      <Text x={left / 2} y={1.5 * font} text={id} size={font} />
+      {viewsOf(nights, side).map(({ from, to, text }) => {
+        const width = (to - from) * column - (isNarrow ? 2 : 8);
+        const attacks = nights[from]!.attacks?.[side] === true;
+        // The second general ends up attacking without ever hearing the plan.
+        const isBlind = attacks && side === 1 && nights[from]!.received < 0;
+        const isNewMatch = proven === 0 && to - from > 1 && to === nights.length;
+        return (
+          <At key={from} x={xOf((from + to) / 2)}>
+            <ViewBox
+              width={width}
+              height={row}
+              hue={isBlind ? "warning" : HUES[side]!}
+              isLit={isNewMatch || attacks}
+            />
+            <Text
+              y={proven ? -0.33 * row : isNewMatch ? -0.22 * row : 0}
+              text={text}
+              max={proven ? Infinity : width - 4}
+              size={font}
+            />
+            {isNewMatch && (
+              <Chip
+                y={0.2 * row}
+                text={`looks the same to ${id}`}
+                hue={HUES[side]}
+                look="solid"
+                size={font}
+              />
+            )}
+          </At>
+        );
+      })}
+    </At>
+  );
+}
+
+function Picture(props: PictureProps<Proof>) {
+  const { width, height } = props;
+  const { generals, nights, proven } = props.facts;
+  const { isNarrow, left, column, font, xOf } = placesOf(props);
+  // Before the proof, each step compares the last two nights.
+  const isInFocus = (i: number) => (proven ? i < proven : i >= nights.length - 2);
   return (
     <>
+      <Scenery width={width} height={height} fill={SCENERY.night} />
+      <Scenery y={0.81 * height} width={width} height={height} fill={SCENERY.grass} />
+      {nights.map(({ night }, i) => (
+        <rect
+          key={night}
+          x={xOf(i) + 1}
+          y={5}
+          width={column - 2}
+          height={height - 9}
+          rx={10}
+          opacity={night === null ? 1 : isInFocus(i) ? 0.6 : 0}
+          style={{ fill: night === null ? tint("bad", 0.3) : tint("blue", 0.08) }}
+        />
+      ))}
       {generals.map((id, side) => (
-        <At key={id} x={left / 2 + 1} y={tracks[side]!}>
-          <Head
-            id={id}
-            mood={side === 1 && nights.at(-1)?.night === null ? "sad" : "neutral"}
-            size={isNarrow ? 26 : 42}
-          />
-          <Text y={isNarrow ? 25 : 36} text={id} size={isNarrow ? 13 : 15} hue={HUES[side]} />
-        </At>
+        <Row key={id} side={side} {...props} />
       ))}
       {nights.map((night, i) => (
-        <At key={night.night} x={xOf(i)} opacity={isCompared(i) ? 1 : 0.7}>
-          <Night night={night} column={xOf(i + 1) - xOf(i)} isCompared={isCompared(i)} {...props} />
+        <At key={night.night} x={xOf(i + 0.5)}>
+          <Text
+            y={1.2 * font}
+            text={night.night === null ? "No plan" : `Night ${night.night}`}
+            size={font}
+          />
+          <Text
+            y={isNarrow ? 40 : 46}
+            text={fateOf(night)}
+            max={isNarrow && column < 70 ? 44 : column}
+            size={Math.max(13, font - 3)}
+            weight={500}
+          />
+          {proven ? (
+            <Decisions night={night} {...props} />
+          ) : (
+            <At opacity={isInFocus(i) ? 1 : 0.7}>
+              <Messages night={night} {...props} />
+            </At>
+          )}
         </At>
       ))}
-      {matching !== null && (
-        <Chip
-          x={xOf(latest)}
-          y={tracks[matching]! + (matching === 0 ? -0.8 : 0.8) * reach}
-          text={isNarrow ? "=" : "same"}
-          hue={HUES[matching]}
-          look="solid"
-          size={isNarrow ? 13 : 21}
-        />
+      {proven === 0 && (
+        <At x={left / 2} y={0.55 * height}>
+          <Text text="time" size={13} />
+          <Arrow from={[-14, 14]} to={[16, 14]} hue="gray" width={1.6} />
+        </At>
       )}
-      {!isNarrow && forced !== null && (
-        <Arrow
-          from={[xOf(latest) - 40, decisionOf(forced)]}
-          to={[xOf(latest) + 40, decisionOf(forced)]}
-          hue={HUES[forced]!}
-          width={4}
-        />
-      )}
-      {forced !== null && (
-        <>
-          <rect
-            x={xOf(latest - 1) + 3}
-            y={tracks[forced]! - 11}
-            width={xOf(latest + 1) - xOf(latest - 1) - 6}
-            height={22}
-            rx={11}
-            fillOpacity={0.25}
-            strokeWidth={3}
-            style={{ fill: color(HUES[forced]!), stroke: color(HUES[forced]!) }}
-          />
-          <Explained
-            as={
-              isNarrow &&
-              "Indistinguishable: this general received the same messages on both nights"
-            }
-          >
-            <Chip
-              x={xOf(latest)}
-              y={tracks[forced]! + (forced === 0 ? -1 : 1) * 21}
-              text={isNarrow ? "=" : `looks the same to ${generals[forced]}`}
-              hue={HUES[forced]}
-              look="solid"
-              size={13}
-            />
-          </Explained>
-        </>
-      )}
-      <At x={left / 2 + 1} y={0.55 * props.height}>
-        <Text text="time" hue="gray" size={13} />
-        <Arrow from={[-14, 14]} to={[16, 14]} gap={0} hue="gray" width={1.6} />
-      </At>
     </>
   );
 }

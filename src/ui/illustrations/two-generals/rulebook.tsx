@@ -9,7 +9,6 @@ import {
   Emblem,
   ExampleTag,
   Head,
-  Panel,
   SCENERY,
   Scenery,
   Text,
@@ -26,6 +25,7 @@ import {
   VIEWS,
   type Rules,
 } from "./parts/rulebook.ts";
+import { ViewBox } from "./parts/ViewBox.tsx";
 
 const NIGHTS = [
   ["Night 1", "all arrive"],
@@ -107,15 +107,14 @@ interface BoxProps {
 /** Draws one decision across the nights that it covers. The origin is the left edge of night 1. */
 function Box({ view: { side, from, to, text }, attacks, column, layout }: BoxProps) {
   const { size, font, rows, row } = layout;
-  const width = (to - from) * column - 2;
+  const width = (to - from) * column - (layout === WIDE ? 8 : 2);
   return (
     <At x={(column * (from + to)) / 2} y={rows[side]! + row / 2}>
-      <Panel
-        x={-width / 2}
-        y={-row / 2}
+      <ViewBox
         width={width}
         height={row}
-        hue={from < PLANNED ? "blue" : "gray"}
+        hue={from < PLANNED ? GENERALS[side]!.hue : "gray"}
+        isLit={attacks}
       />
       <Text y={-0.33 * row} text={text} size={font} />
       {attacks ? (
@@ -138,6 +137,11 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (night: number) => left + night * column;
   const ways = Object.keys(DEAD_ENDS).length;
   const isSolved = found.length === ways;
+  const isStranded = (side: number) =>
+    NIGHTS.some((_, night) => {
+      const attackers = attackersOn(night, rules);
+      return attackers.length === 1 && attackers[0] === side;
+    });
   const toggle = (i: number): void => {
     const next = rules.with(i, !rules[i]);
     const end = deadEndOf(next);
@@ -163,7 +167,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Text
         x={left / 2 + 1}
         y={0.88 * height}
-        text={`Ways:\n${found.length} of ${ways}`}
+        text={`${found.length} of ${ways}\nways`}
         size={font}
       />
       {NIGHTS.map(([name, fate], night) => {
@@ -196,7 +200,7 @@ function Picture({ width, height }: PictureProps<null>) {
       })}
       {GENERALS.map(({ id }, side) => (
         <At key={id} x={left / 2 - 1} y={rows[side]! + row / 2}>
-          <Head id={id} mood="worried" y={-font} size={0.9 * size} />
+          <Head id={id} mood={isStranded(side) ? "sad" : "neutral"} y={-font} size={0.9 * size} />
           <Text y={1.8 * font} text={id} size={font} />
         </At>
       ))}

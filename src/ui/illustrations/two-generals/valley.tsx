@@ -26,6 +26,7 @@ import { House, Seesaw, Storm } from "./parts/Playground.tsx";
 import { Survivor } from "./parts/Survivor.tsx";
 import { Timetable } from "./parts/Timetable.tsx";
 import { verdictOf } from "./parts/verdict.ts";
+import { nameOf } from "./parts/views.ts";
 
 /** The generals' shirts, which their armies wear too. */
 const HUES: readonly Hue[] = ["cyan", "indigo"];
@@ -35,8 +36,6 @@ const MOST_CAPTIVES = 10;
 
 /** A lone messenger is drawn this much larger than the scenery. */
 const LONE = 1.4;
-
-const nameOf = (number: number): string => (number === 0 ? "plan" : `ack ${number}`);
 
 const hueOfNote = (label: string): Hue => (label.startsWith("ack") ? "blue" : "orange");
 
@@ -113,10 +112,10 @@ function General({ side, ...props }: PictureProps<Valley> & { readonly side: num
   const isDefeat = attackers?.length === 1 && !isDown;
   const isVictory = attackers?.length === 2 && !isDown;
   const dismay = attackers?.includes(id) ? "sad" : "worried";
-  const canRemark =
-    props.width > 500 && props.deciding === null && !isForChild && !isLab && !isDown;
-  // Seeing the other army march settles a doubt, and the general's remark takes its place.
-  const isSettled = canRemark && known?.pending && attackers?.some((other) => other !== id);
+  const canReact = props.deciding === null && !isForChild && !isLab && !isDown;
+  const canRemark = canReact && props.width > 500;
+  // Seeing the other army march settles a doubt.
+  const isSettled = canReact && known?.pending && attackers?.some((other) => other !== id);
   return (
     <At x={camps[side]!} y={road - size / 2 + 8}>
       <Clickable
@@ -248,9 +247,11 @@ function Road(props: PictureProps<Valley>) {
             x={width / 2 + labelX}
             y={road + 24}
             text={
-              captures.length > 1
-                ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}${isNarrow ? "" : " lost"}`
-                : `${nameOf(latest.number)} captured`
+              isNarrow && count > 1 && count === captures.length
+                ? `${count} lost`
+                : captures.length > 1
+                  ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}${isNarrow ? "" : " lost"}`
+                  : `${nameOf(latest.number)} captured`
             }
             hue="bad"
           />

@@ -24,8 +24,8 @@ const CLOSINGS = [undefined, 2_000_000, 3_200_000, 4_000_000, 4_800_000];
 const DAWNS = [2_500_000, 3_500_000, 6_000_000];
 /** The longest trip that final-challenge.md offers. */
 const LONGEST = 1_600_000;
-/** The height of the first round's row, and the distance to each next row. */
-const [TOP, PITCH] = [23, 23];
+/** The distance between rows on a laptop, for one, two, and three rounds. */
+const PITCHES = [52, 42, 26];
 /** The seconds that the time axis labels. */
 const SECONDS = [1, 2, 3, 4, 5, 6];
 /** Each general's trips have the color of that general's shirt. */
@@ -36,25 +36,28 @@ type Trips = NonNullable<Valley["trips"]>;
 interface RoundProps {
   readonly round: number;
   readonly trips: Trips;
+  readonly pitch: number;
   readonly dusk: number;
   readonly closes: number | undefined;
   readonly xOf: (at: number) => number;
 }
 
 /** Draws the trips that start in one round, up to its dawn. The row is centered on y = 0. */
-function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
+function Round({ round, trips, pitch, dusk, closes, xOf }: RoundProps) {
   const dawn = DAWNS[round]!;
   const deadline = Math.min(dawn, closes ?? dawn);
   const startOf = (i: number) => dusk + Math.ceil(i / 2) * trips[0] + Math.floor(i / 2) * trips[1];
   const sent = [...Array(round + 2).keys()].filter((i) => startOf(i) < deadline);
+  const half = pitch / 2;
+  const bar = Math.min(half - 2.5, 15);
   const right = xOf(dusk + SPAN);
   return (
     <>
       <rect
         x={xOf(dawn)}
-        y={-10}
+        y={1.5 - half}
         width={right - xOf(dawn)}
-        height={20}
+        height={pitch - 3}
         style={{ fill: SCENERY.dawn }}
       />
       {sent.map((i) => {
@@ -74,9 +77,9 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
             <Explained as={isLate && "Red trip: this message doesn’t arrive in time"}>
               <rect
                 x={x}
-                y={-9}
+                y={-bar}
                 width={length - 1}
-                height={18}
+                height={2 * bar}
                 rx={5}
                 style={{ fill: shade(isLate ? "bad" : HUES[i % 2]!) }}
               />
@@ -84,24 +87,28 @@ function Round({ round, trips, dusk, closes, xOf }: RoundProps) {
             <Text
               x={(from + to) / 2}
               text={to - from > 38 ? name : short}
-              size={13}
+              size={to - from > 60 && pitch > 40 ? 17 : 13}
               fill={SURFACE}
             />
           </g>
         );
       })}
       {deadline < dawn && (
-        <path d={`M${xOf(deadline)} -11 v22`} strokeWidth={3} style={{ stroke: color("bad") }} />
+        <path
+          d={`M${xOf(deadline)} ${-half} v${pitch}`}
+          strokeWidth={3}
+          style={{ stroke: color("bad") }}
+        />
       )}
       <At x={xOf(dawn)}>
         <Explained as="Dawn: the deadline for every message">
           <g strokeWidth={1.2} style={{ fill: "var(--star)", stroke: EDGE }}>
-            <rect x={-1.5} y={-11} width={3} height={22} />
+            <rect x={-1.5} y={0.5 - half} width={3} height={pitch - 1} />
             <circle r={right < 500 ? 3.5 : 6.5} />
           </g>
         </Explained>
         {startOf(sent.length) <= dawn && right - xOf(dawn) > 50 && (
-          <Text x={11} anchor="start" text="dawn" size={13} />
+          <Text x={11} anchor="start" text="dawn" size={pitch > 40 ? 17 : 13} />
         )}
       </At>
     </>
@@ -155,8 +162,10 @@ export function Ambush(props: PictureProps<Valley>) {
   // In final-challenge.md, round 2 unlocks Alice's trips, and round 3 unlocks the roadblock.
   const unlocked = hasRoadblock ? DAWNS.length : dialFor("latency g1>g2") ? 2 : 1;
   const dawns = DAWNS.filter((at, round) => round < unlocked || at <= dawn);
-  const road = TOP + PITCH * dawns.length;
-  const axis = road + (hasRoadblock ? 12 : -11);
+  const pitch = width < 500 ? 23 : PITCHES[dawns.length - 1]!;
+  const top = 11.5 + pitch / 2;
+  const road = top + pitch * dawns.length;
+  const axis = road + (hasRoadblock ? 12 : 0.5 - pitch / 2);
   const [left, size] = width < 500 ? [68, 13] : [116, 16];
   const xOf = (at: number) => left + (width - left - 12) * Math.min(1, (at - dusk) / SPAN);
   return (
@@ -185,7 +194,7 @@ export function Ambush(props: PictureProps<Valley>) {
       ) : (
         <>
           <path
-            d={`M${width - 14} ${road} H${xOf(closes)} v${-PITCH / 2}`}
+            d={`M${width - 14} ${road} H${xOf(closes)} v${-pitch / 2}`}
             strokeWidth={3}
             style={{ fill: "none", stroke: color("bad") }}
           />
@@ -193,12 +202,12 @@ export function Ambush(props: PictureProps<Valley>) {
         </>
       )}
       {dawns.map((at, round) => (
-        <At key={at} y={TOP + PITCH * round} opacity={isPlanning || at === dawn ? 1 : 0.35}>
+        <At key={at} y={top + pitch * round} opacity={isPlanning || at === dawn ? 1 : 0.35}>
           <Text x={14} anchor="start" text={`Round ${round + 1}`} size={size} />
-          <Round {...{ round, trips, dusk, closes, xOf }} />
+          <Round {...{ round, trips, pitch, dusk, closes, xOf }} />
           {!isPlanning && at === dawn && time > dusk && (
             <path
-              d={`M${left} 11 H${xOf(Math.min(time, dawn))}`}
+              d={`M${left} ${pitch / 2 - 0.5} H${xOf(Math.min(time, dawn))}`}
               strokeWidth={3}
               style={{ stroke: color("orange") }}
             />

@@ -73,13 +73,28 @@ export function Captives({ count, ...messenger }: MessengerProps & { readonly co
   const [perRow, across, up] = isForChild ? [3, 34, 15] : [5, 23, 50];
   const [columns, rows] = [Math.min(count, perRow), Math.ceil(count / perRow)];
   const half = (columns * across) / 2;
-  const bars = Array.from(
-    { length: columns + 1 },
-    (_, i) => `M${i * across - half} 0 V${-rows * up}`,
-  );
+  const bars = (gaps: number, reach: number) =>
+    Array.from(
+      { length: gaps + 1 },
+      (_, i) => `M${reach * ((2 * i) / gaps - 1)} 0 V${-rows * up}`,
+    ).join(" ");
+  const wall = half + 7;
   return (
     <>
-      {isForChild && <Tree half={half} height={rows * up + 6} />}
+      {isForChild ? (
+        <Tree half={half} height={rows * up + 6} />
+      ) : (
+        <g stroke={EDGE} strokeWidth={1.2}>
+          <rect
+            x={-wall}
+            y={-rows * up}
+            width={2 * wall}
+            height={rows * up}
+            style={{ fill: tint("gray", 0.25) }}
+          />
+          <path d={bars(3 * columns + 2, wall)} opacity={0.6} />
+        </g>
+      )}
       {Array.from({ length: count }, (_, i) => (
         <At
           key={i}
@@ -91,13 +106,13 @@ export function Captives({ count, ...messenger }: MessengerProps & { readonly co
       ))}
       {!isForChild && (
         <g stroke={EDGE} strokeWidth={1.6} style={{ fill: SCENERY.wood }}>
-          <path d={bars.join(" ")} />
+          <path d={bars(columns, half)} />
           {Array.from({ length: rows + 1 }, (_, i) => (
-            <rect key={i} x={-half - 4} y={-i * up - 2} width={2 * half + 8} height={5} />
+            <rect key={i} x={-wall - 2} y={-i * up - 2} width={2 * wall + 4} height={5} />
           ))}
         </g>
       )}
-      {!isForChild && <Mark kind="cross" x={half + 5} y={-rows * up} size={17} />}
+      {!isForChild && <Mark kind="cross" x={wall} y={-rows * up} size={17} />}
     </>
   );
 }
