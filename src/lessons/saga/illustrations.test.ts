@@ -84,3 +84,21 @@ test("the comic of the lost update follows the flight’s bookings", () => {
     { seats: [null] },
   ]);
 });
+
+test("an agent that restarts with no log leaves Alice overcharged", () => {
+  expect(factsAt("6-forgets", 4.6, "trip")).toMatchObject({
+    agents: [{ hasForgotten: true }],
+    isOvercharged: true,
+  });
+  expect(factsAt("6-crash", 2.05, "trip")).toMatchObject({
+    agents: [{ hasForgotten: false }],
+    isOvercharged: false,
+  });
+});
+
+test("the bill separates a charge that follows its refund from an ordinary duplicate", () => {
+  const carOf = (run: string, seconds: number) =>
+    (factsAt(run, seconds, "trip") as Agency).stops[2];
+  expect(carOf("7-rents-again", 4.15)).toMatchObject({ charges: 2, lateCharges: 1 });
+  expect(carOf("7-two-cars", 2.25)).toMatchObject({ charges: 2, lateCharges: 0 });
+});

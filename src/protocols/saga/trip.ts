@@ -30,6 +30,8 @@ export interface Stop {
   /** How often it has charged and refunded the first traveler for her latest trip. */
   readonly charges: number;
   readonly refunds: number;
+  /** How many of those charges came after the trip's compensation. */
+  readonly lateCharges: number;
   readonly hasRefused: boolean;
   /** Whether it has received that trip's compensation. */
   readonly isCompensated: boolean;
@@ -52,6 +54,8 @@ export interface Agent {
   readonly isCalledOff: boolean;
   /** Whether it has crashed during the latest trip. The lab leaves this out. */
   readonly hasCrashed?: boolean;
+  /** Whether it restarted with an empty log, although its traveler has paid for part of a trip. */
+  readonly hasForgotten?: boolean;
   /** The services whose state it can tell from that log. */
   readonly knows: readonly NodeId[];
 }
@@ -61,7 +65,7 @@ export interface Agency {
   readonly agents: readonly Agent[];
   readonly stops: readonly Stop[];
   readonly paid: number;
-  /** Whether the first traveler pays twice for something, or pays for a trip that is over. */
+  /** Whether the first traveler pays twice for something, or pays for a trip that is over or forgotten. */
   readonly isOvercharged: boolean;
   readonly isLab?: boolean;
   /** The first agent's log entries for a trip that is going forward. Only scenes about the log have them. */
@@ -127,6 +131,9 @@ function stopOf(id: NodeId, price: number, entries: Entries, world: World): Stop
   );
   const count = (deed: Deed) => countOf(entries, id, deed);
   const last = entries.at(-1)?.node === id && entries.at(-1)!.deed;
+  const undoneAt = entries.findLastIndex(
+    ({ node, deed }) => node === id && (deed === "cancelled" || deed === "nothing-to-cancel"),
+  );
   return {
     id,
     price,
@@ -139,8 +146,9 @@ function stopOf(id: NodeId, price: number, entries: Entries, world: World): Stop
       booked >= ((spec.config as ServiceConfig).places ?? Infinity),
     charges: count("booked"),
     refunds: count("cancelled"),
+    lateCharges: undoneAt < 0 ? 0 : countOf(entries.slice(undoneAt), id, "booked"),
     hasRefused: count("refused") > 0,
-    isCompensated: count("cancelled") + count("nothing-to-cancel") > 0,
+    isCompensated: undoneAt >= 0,
     ignored: last === "repeated" || last === "too-late" ? last : null,
   };
 }
@@ -179,6 +187,12 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
       .filter(({ spec }) => spec.kind === SERVICE)
       .slice(0, PRICES.length);
     const isContested = (services[0]!.spec.config as ServiceConfig).places !== null;
+    const { disk, status } = world.node("o1");
+    const isForgotten =
+      countOf(entries, "o1", "crashed") > 0 &&
+      status !== "crashed" &&
+      !disk["log"] &&
+      owed(entries) > 0;
     return {
       type: "illustration",
       name: "saga/agency",
@@ -187,10 +201,11 @@ export const trip = defineChecks<typeof logEvents>().defineMetric<Entries>({
         agents: (isContested ? [1, 2] : [1]).map((number) => ({
           ...agentOf(number, world),
           hasCrashed: countOf(entries, `o${number}`, "crashed") > 0,
+          hasForgotten: number === 1 && isForgotten,
         })),
         stops: services.map(({ spec }, i) => stopOf(spec.id, PRICES[i]!, entries, world)),
         paid: owed(entries),
-        isOvercharged: isOvercharged(entries),
+        isOvercharged: isForgotten || isOvercharged(entries),
       },
     };
   },

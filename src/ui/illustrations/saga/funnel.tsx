@@ -1,6 +1,15 @@
 /** Each trip is a face, either above the service that refused it or at the beach. */
 import type { Funnel } from "../../../protocols/saga/funnel.ts";
-import { At, Chip, Emblem, Handle, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  At,
+  Chip,
+  Emblem,
+  Explained,
+  Handle,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Booking } from "./parts/Bookings.tsx";
 import { Land } from "./parts/Scenery.tsx";
 
@@ -16,6 +25,13 @@ function totalsOf({ stops, ruinedFraction }: Funnel) {
     summary: `${ruined} of ${ended} trips ruined`,
     isHalf: ended === TRIPS && ruinedFraction >= 0.44 && ruinedFraction <= 0.56,
   };
+}
+
+/** Returns the product that gives a trip's chance of passing every step. */
+function oddsOf({ stops, failureRate }: Funnel): string {
+  const yes = 100 - failureRate;
+  const factors = stops.map(() => `${Number(yes.toFixed(1))}%`);
+  return `${factors.join(" × ")} ≈ ${Math.round(100 * (yes / 100) ** stops.length)}%`;
 }
 
 interface CrowdProps {
@@ -67,18 +83,28 @@ function Picture({ facts, width, height }: PictureProps<Funnel>) {
         look="solid"
         size={size + 2}
       />
+      <Text
+        x={width / 2}
+        y={2 * size + 22}
+        text="A trip’s chance of getting a yes at every step:"
+        size={Math.max(13, size - 3)}
+        weight={500}
+      />
+      <Text x={width / 2} y={3.3 * size + 22} text={oddsOf(facts)} size={size} weight={800} />
       {facts.stops.map(({ id, refused, refunded }, i) => (
         <At key={id} x={column * (i + 0.55)} y={ground}>
           <Booking index={i} guests={[]} scale={column / 185} />
           <Text y={13} text={id} size={size} />
           {refunded > 0 && (
-            <Chip
-              y={size + 21}
-              text={width > 500 ? `${refunded} undone` : `↩ ${refunded}`}
-              hue="blue"
-              look="solid"
-              size={width > 500 ? 15 : 13}
-            />
+            <Explained as="Compensations: bookings undone because a later step refused">
+              <Chip
+                y={size + 21}
+                text={width > 500 ? `${refunded} undone` : `↩ ${refunded}`}
+                hue="blue"
+                look="solid"
+                size={width > 500 ? 15 : 13}
+              />
+            </Explained>
           )}
           <At y={-0.6 * column}>
             <Crowd

@@ -19,7 +19,7 @@ import {
 } from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { NodeArea } from "./NodeArea.tsx";
-import { contestRemarkOf, isAllSet, remarkOf } from "./remarks.ts";
+import { contestRemarkOf, deskSignOf, isAllSet, remarkOf } from "./remarks.ts";
 import { Sunglasses } from "./Vacation.tsx";
 
 type Props = PictureProps<Agency> & { readonly side: number };
@@ -88,7 +88,8 @@ export function Traveler({ side, ...props }: Props) {
 export function Desk({ side, ...props }: Props) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const { desks, deskTop, deskWidth, person, isNarrow, isPair } = layoutOf(props);
-  const { id, log, hasCrashed } = props.facts.agents[side]!;
+  const agent = props.facts.agents[side]!;
+  const { id, log, hasCrashed } = agent;
   const isHidden = (props.deciding ?? id) !== id;
   const node = isHidden ? undefined : nodeOf(id);
   const [isDown, isPaused] = [node?.status === "crashed", node?.status === "paused"];
@@ -101,6 +102,7 @@ export function Desk({ side, ...props }: Props) {
   // A scene shows the timer only once a reply is overdue.
   const isOverdue = left <= 0.5 || attempt !== undefined;
   const entry = isHidden ? "?" : log;
+  const isBlank = agent.hasForgotten === true && props.deciding === null;
   return (
     <At x={desks[side]!} y={deskTop}>
       <Clickable
@@ -118,7 +120,7 @@ export function Desk({ side, ...props }: Props) {
             mood={
               isDown || isPaused
                 ? "asleep"
-                : isOverdue && !props.facts.isLab
+                : isBlank || (isOverdue && !props.facts.isLab)
                   ? "worried"
                   : "neutral"
             }
@@ -181,9 +183,10 @@ export function Desk({ side, ...props }: Props) {
         ) : (
           <Text
             y={35}
-            text={isForChild ? "travel agent" : "orchestrator"}
+            text={isForChild && !isBlank ? "travel agent" : deskSignOf(agent, !isHidden && !isDown)}
+            hue={isBlank ? "bad" : undefined}
             size={isNarrow ? 13 : 15}
-            weight={500}
+            weight={isBlank ? 800 : 500}
           />
         )}
       </Clickable>
@@ -239,31 +242,39 @@ export function Log(props: PictureProps<Agency>) {
   );
 }
 
-/** Draws a receipt with a line for each charge, and then a line for each refund. */
+/** Draws a receipt with a line for each charge, then each refund, and then each charge that came after its refund. */
 export function Receipt(props: PictureProps<Agency>) {
   const { stops, paid, isOvercharged } = props.facts;
   const { isNarrow, isFull } = layoutOf(props);
   const hue = isOvercharged ? "bad" : undefined;
-  if (isNarrow && !isFull)
-    return (
-      <Chip
-        x={props.width - 8}
-        y={26}
-        anchor="end"
-        text={`c1’s bill: $${paid.toLocaleString("en-US")}`}
-        hue={hue}
-        size={15}
-      />
-    );
+  // When a phone compares two runs, each run's heading already has the total.
+  if (isNarrow && !isFull) return null;
   const [width, size] = isNarrow ? [130, 13] : [156, 15];
-  const linesOf = (name: string, count: number, price: number) =>
-    count > 0 ? [{ text: count > 1 ? `${name} ×${count}` : name, count, sum: count * price }] : [];
-  const lines = [
-    ...stops.flatMap(({ id, charges, price }) => linesOf(id, charges, price)),
-    ...stops
-      .toReversed()
-      .flatMap(({ id, refunds, price }) => linesOf(`Undo ${id}`, refunds, -price)),
-  ];
+  const linesOf = (name: string, count: number, price: number, isExtra = count > 1) =>
+    count > 0
+      ? [{ text: count > 1 ? `${name} ×${count}` : name, isExtra, sum: count * price }]
+      : [];
+  const charged = stops.flatMap(({ id, charges, lateCharges, price }) =>
+    linesOf(id, charges - lateCharges, price),
+  );
+  const refunded = stops
+    .toReversed()
+    .flatMap(({ id, refunds, price }) => linesOf(`Undo ${id}`, refunds, -price));
+  const late = stops.flatMap(({ id, lateCharges, price }) =>
+    linesOf(`${id} again`, lateCharges, price, true),
+  );
+  const subtotal = (name: string, group: typeof charged) =>
+    linesOf(
+      name,
+      Math.min(1, group.length),
+      group.reduce((total, { sum }) => total + sum, 0),
+    );
+  const itemized = [...charged, ...refunded, ...late];
+  // A longer bill would reach the messages on the last wire.
+  const lines =
+    itemized.length > (isNarrow ? 5 : 6)
+      ? [...subtotal("Bookings", charged), ...subtotal("Refunds", refunded), ...late]
+      : itemized;
   const rows = Math.max(stops.length, lines.length);
   const row = (isNarrow ? 1.25 : 1.45) * size - (rows > 4 && !isNarrow ? 3 : 0);
   const height = row * (rows + 2) + 18;
@@ -276,12 +287,12 @@ export function Receipt(props: PictureProps<Agency>) {
         style={{ fill: SCENERY.paper, stroke: hue ? color(hue) : EDGE }}
       />
       <Text x={width / 2} y={0.7 * row} text="c1’s bill" size={size} />
-      {lines.map(({ text, count, sum }, i) => {
+      {lines.map(({ text, isExtra, sum }, i) => {
         const look = {
           y: (i + 1.75) * row,
           size,
-          weight: sum < 0 ? 680 : 500,
-          hue: sum < 0 ? "blue" : count > 1 ? "bad" : undefined,
+          weight: sum < 0 || isExtra ? 680 : 500,
+          hue: sum < 0 ? "blue" : isExtra ? "bad" : undefined,
         } as const;
         return (
           <g key={i}>

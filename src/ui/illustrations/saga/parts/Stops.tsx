@@ -35,7 +35,7 @@ export function Service({ index, ...props }: Props) {
   const { facts, deciding } = props;
   const { xOf, ground, column, scale, isNarrow, isFull, isPair, isContest, hasRoad } =
     layoutOf(props);
-  const { id, guests, records, isSoldOut, ignored, lab, price } = facts.stops[index]!;
+  const { id, guests, records, isSoldOut, ignored, lab, price, lateCharges } = facts.stops[index]!;
   const agent = facts.agents[0]!;
   const isRefusing =
     isSoldOut && props.messages.some(({ from, fate }) => from === id && fate === "flying");
@@ -53,12 +53,16 @@ export function Service({ index, ...props }: Props) {
       : isEmpty
         ? "sold out"
         : null;
-  const isLeftOver = !isPair && agent.isCalledOff && guests.length > 0;
+  const isLeftOver =
+    !isPair && (agent.isCalledOff || agent.hasForgotten === true) && guests.length > 0;
   const isDuplicated = guests.length > 1 && !isPair;
   const isWrong = guests.length > 1 || isLeftOver;
   // The road already shows each step's outcome, so a record appears above it only when it matters.
   const isRedundant = hasRoad && !isWrong && !note && you !== id;
-  const shown = lab || isRedundant ? [] : records.slice(column < 220 && !isContest ? -1 : -2);
+  // The contest is about the seat, so the other services list only their refusals.
+  const relevant =
+    isContest && index > 0 ? records.filter((record) => record.endsWith("refused")) : records;
+  const shown = lab || isRedundant ? [] : relevant.slice(column < 220 && !isContest ? -1 : -2);
   // The flight's bubble stands over its wires, so it waits until they're clear.
   const hasTurnedAway =
     index === 0 && isContest && !isBusy(props.messages, id) && records.includes("B1 refused");
@@ -101,6 +105,9 @@ export function Service({ index, ...props }: Props) {
         {id === PIVOT && !isNarrow && !lab && (
           <Chip y={-60 * scale} text="no refunds" hue="purple" size={14} />
         )}
+        {id === PIVOT && isNarrow && !lab && shown.length === 0 && (
+          <Chip y={32} text="no undo" hue="purple" size={13} />
+        )}
         {note && isNarrow && !sign && <Sign y={-14 * scale} text={note} hue="good" size={13} />}
         {note && !isNarrow && (
           <Bubble
@@ -129,6 +136,7 @@ export function Service({ index, ...props }: Props) {
               key={i}
               as={
                 !isTight &&
+                isFull &&
                 !isWrong &&
                 (isPair
                   ? "Service’s record: the status of a traveler’s booking"
@@ -141,12 +149,14 @@ export function Service({ index, ...props }: Props) {
                 text={
                   isDuplicated
                     ? `${guests.length} booked`
-                    : isTight
+                    : isTight || (!isFull && !isLeftOver && !isForChild)
                       ? record.split(" ")[1]!
                       : isContest || (isForChild && !isLeftOver)
                         ? record.replace("A1", "c1:").replace("B1", "c2:")
                         : isLeftOver
-                          ? "still booked"
+                          ? lateCharges > 0
+                            ? "booked again"
+                            : "still booked"
                           : `trip ${record}`
                 }
                 hue={isWrong ? "bad" : (ANSWER_HUES[record.split(" ")[1]!] ?? "gray")}
