@@ -1,7 +1,8 @@
+import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { BoxOffice } from "../../protocols/zab/box-office.ts";
-import { figureOf, play } from "../testing/play.ts";
+import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 const factsOf = <Facts>(id: string, script: string, seconds: number) =>
@@ -45,6 +46,16 @@ test("only C both stores Alice’s sale and has joined epoch 2", () => {
     { last: 0, promised: 2 },
     { last: 1, promised: 2 },
   ]);
+});
+
+test("the toy has more gaps when more messages are lost", () => {
+  const lines = readFileSync(new URL("runs/3-toy-gaps.txt", import.meta.url), "utf8")
+    .split("\n")
+    .filter((line) => /^(seed|set|rule|latency|at) /.test(line));
+  const gapsAt = (loss: number) =>
+    metricValueOf(play(scenario, lines.join("; ").replace("loss 5%", `loss ${loss}%`), 3.1), "gaps")
+      .value;
+  expect([0, 5, 10, 15, 20, 30].map(gapsAt)).toEqual([0, 1, 2, 2, 3, 3]);
 });
 
 test("the lab’s box office follows the latest sales", () => {

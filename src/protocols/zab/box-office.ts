@@ -71,8 +71,8 @@ export interface BoxOffice {
   readonly sharesHistory: boolean;
   /** The progress of discovery, synchronization, and broadcast, in a picture of a takeover. */
   readonly phases?: readonly Phase[];
-  /** Whether the picture compares the old majority with the new one. */
-  readonly hasMajorities?: boolean;
+  /** The one thing that the picture points out. */
+  readonly focus?: "promises" | "comparison" | "majorities" | "conflict" | "reads";
   /** Whether every booth says which epoch it last synchronized in. */
   readonly hasSources?: boolean;
   /** Whether the picture leaves out epochs and zxids. */
@@ -205,9 +205,28 @@ export const boxOffice = defineChecks<typeof logEvents>().defineMetric<Records>(
     },
   },
   read: () => [],
-  figure: (records, world) =>
-    boxOfficeOf(records, world, 1, "The box office: an epoch is one leader’s turn"),
+  figure: (records, world) => boxOfficeOf(records, world, 1, "The box office"),
 });
+
+/** Counts the gaps that the booths show. */
+export const lossyOffice: typeof boxOffice = {
+  ...boxOffice,
+  id: "lossy-office",
+  read: (records, world) => [
+    errorCount("gaps", "gaps", boothsIn(world, records).flatMap(({ gaps }) => gaps).length),
+  ],
+  figure: (records, world) => boxOfficeOf(records, world, 1, "Four sales on a bad network"),
+};
+
+/** Points out who is reading, and which server answers. */
+export const reads: typeof boxOffice = {
+  ...boxOffice,
+  id: "reads",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = boxOfficeOf(records, world, 1, "Each server answers from its own copy");
+    return { ...picture, facts: { ...picture.facts, focus: "reads" } };
+  },
+};
 
 /** Shows the box office before the lesson has introduced epochs and zxids. */
 export const plainOffice: typeof boxOffice = {
@@ -330,13 +349,34 @@ function takeoverOf(records: Records, world: World): Illustration<BoxOffice> {
 
 export const takeover: typeof boxOffice = { ...boxOffice, id: "takeover", figure: takeoverOf };
 
+/** Shows the start of a takeover, before the lesson has explained syncing. */
+export const promises: typeof boxOffice = {
+  ...boxOffice,
+  id: "promises",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = takeoverOf(records, world);
+    return { ...picture, facts: { ...picture.facts, focus: "promises", hasSources: false } };
+  },
+};
+
+/** Shows how discovery ranks the histories that it collects. */
+export const comparison: typeof boxOffice = {
+  ...boxOffice,
+  id: "comparison",
+  figure(records, world): Illustration<BoxOffice> {
+    const picture = takeoverOf(records, world);
+    const title = "Which history is the latest?";
+    return { ...picture, title, facts: { ...picture.facts, focus: "comparison" } };
+  },
+};
+
 /** Keeps showing when each server last synchronized, after a takeover is over. */
 export const histories: typeof boxOffice = {
   ...boxOffice,
   id: "histories",
   figure(records, world): Illustration<BoxOffice> {
-    const picture = boxOfficeOf(records, world, 1, "The box office");
-    return { ...picture, facts: { ...picture.facts, hasSources: true } };
+    const picture = boxOfficeOf(records, world, 1, "The old leader comes back");
+    return { ...picture, facts: { ...picture.facts, focus: "conflict", hasSources: true } };
   },
 };
 
@@ -345,6 +385,6 @@ export const majorities: typeof boxOffice = {
   id: "majorities",
   figure(records, world): Illustration<BoxOffice> {
     const picture = boxOfficeOf(records, world, 1, "Two majorities always overlap");
-    return { ...picture, facts: { ...picture.facts, hasMajorities: true, hasSources: true } };
+    return { ...picture, facts: { ...picture.facts, focus: "majorities" } };
   },
 };

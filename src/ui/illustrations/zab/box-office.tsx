@@ -19,6 +19,7 @@ import {
 } from "../kit/index.ts";
 import { Cuts, useCuts } from "../raft-replication/parts/lab.tsx";
 import { Booth } from "./parts/Booth.tsx";
+import { Conflict } from "./parts/Conflict.tsx";
 import { Customer } from "./parts/Customer.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
 import { Handovers } from "./parts/Handovers.tsx";
@@ -26,7 +27,7 @@ import { Losses } from "./parts/Losses.tsx";
 import { isPassedOver } from "./parts/passed-over.ts";
 import { isHiddenFrom, isUninformed } from "./parts/secrets.ts";
 import { Silence } from "./parts/Silence.tsx";
-import { Majorities, Phases } from "./parts/Takeover.tsx";
+import { Comparison, Majorities, Phases } from "./parts/Takeover.tsx";
 import { Tube } from "./parts/Tube.tsx";
 
 const CLIENTS = ["c1", "c2"];
@@ -139,7 +140,9 @@ function Delivered({ message, sales, wire, isBrief }: CapsuleProps) {
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<BoxOffice>) {
   const { actionOn, isForChild, isCut, isCutEitherWay, dialFor } = useEnvironment();
-  const { booths, first, phases, hasMajorities } = facts;
+  const { booths, first, phases, focus } = facts;
+  const hasMajorities = focus === "majorities";
+  const hasComparison = focus === "comparison" && !isForChild;
   const { isLab, isPlanning, you, nodeOf } = useEnvironment();
   const cuts = useCuts(
     booths.map(({ id }) => id),
@@ -151,7 +154,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const spacing = width / 2 - booth[0] / 2 - (isWide ? 26 : hasHall ? 8 : 5);
   // On a phone, the middle booth moves over to make room for the lost messages.
   const shift = loss === undefined || isWide ? 0 : 16;
-  const xOf = (i: number) => width / 2 + (i - 1) * spacing + (i === 1 ? shift : 0);
+  // C moves to the middle, so that each majority's servers stand side by side.
+  const placeOf = (i: number) => (hasMajorities && i > 0 ? 3 - i : i);
+  const xOf = (i: number) => width / 2 + (placeOf(i) - 1) * spacing + (i === 1 ? shift : 0);
   const ground = top + booth[1];
   const clientX = (i: number) => width / 2 + ((i - 0.5) * (width + row[0])) / 2;
   const isUp = (id: string) => booths.find((one) => one.id === id)?.state !== "down";
@@ -171,13 +176,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isRoutine = (one: Traveler) =>
     one.fate === "arrived"
       ? !/^(commit|seat)/.test(one.label)
-      : isSettled(one) || (isInCharge(one.from) && !isUp(one.to));
+      : isSettled(one) || ((isInCharge(one.from) || facts.isPlain === true) && !isUp(one.to));
   const isSecret = isUninformed(you, facts);
-  /** Returns the answers to a client's reads, which stay in a wide picture to show who gave them. */
+  /** Returns the answers to a client's reads, which stay in the picture to show who gave them. */
   const answersTo = (client: string) =>
-    !isLab && isWide && messages.findLast(({ from }) => from === client)?.label.includes("?")
+    !isLab && messages.findLast(({ from }) => from === client)?.label.includes("?")
       ? messages.filter(({ to, fate }) => to === client && fate === "arrived")
       : [];
+  const reader =
+    focus === "reads"
+      ? messages.findLast(({ from, label }) => CLIENTS.includes(from) && label.includes("?"))?.from
+      : undefined;
   /** Names a message by what it means here, if its usual label would be misleading. */
   const labelOf = ({ label, to }: Traveler) => {
     if (nodeOf(to)?.view.caption === "One seat, please")
@@ -244,6 +253,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             rx={12}
             fill={isForChild ? SCENERY.grass : SCENERY.sand}
           />
+        </>
+      )}
+      {hasComparison && <Comparison {...{ booths, xOf, width }} height={row[1] + 2} />}
+      {hasHall && !hasComparison && (
+        <>
           <At x={width / 2} opacity={hallOpacity}>
             <FrontRow
               seats={taken.slice(0, seats)}
@@ -254,13 +268,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isSecret={isSecret}
             />
           </At>
-          {CLIENTS.map((id, i) => (
+          {(hasMajorities ? [] : CLIENTS).map((id, i) => (
             <At key={id} x={clientX(i)} y={isWide ? 93 : 83} opacity={hallOpacity}>
               <Customer
                 id={id}
                 size={person}
                 seats={taken}
                 isSecret={isSecret}
+                reader={reader}
                 isPassedOver={isPassedOver(id, facts)}
                 forgottenBy={
                   skippers.find(({ gaps }) =>
@@ -291,7 +306,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               height={booth[1]}
               isShuttered={isShuttered(one.id)}
               isCompared={facts.hasSources || (isCompared && isUp(one.id) && !isShuttered(one.id))}
-              hidesEpoch={facts.isPlain === true}
+              hidesEpoch={facts.isPlain === true || focus === "reads"}
+              showsPromise={focus === "promises"}
             />
           </Clickable>
           {hasHall && !isLab && you === null && !booths.some(({ id }) => isInCharge(id)) && (
@@ -299,6 +315,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           )}
         </At>
       ))}
+      {focus === "conflict" && (
+        <Conflict {...{ booths, xOf, top, seats }} width={booth[0]} height={booth[1]} />
+      )}
       {hasHall && isWide && !isLab && deciding === null && (
         <Handovers {...{ booths, xOf }} messages={shown} y={ground - 62} width={booth[0]} />
       )}

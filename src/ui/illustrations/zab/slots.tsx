@@ -8,6 +8,7 @@ import {
   ExampleTag,
   Head,
   hueOf,
+  Mark,
   SCENERY,
   Scenery,
   Text,
@@ -18,6 +19,7 @@ import {
 import { FrontRow } from "./parts/FrontRow.tsx";
 
 const SERVERS = ["n1", "n2", "n3"];
+const CRASHED = "n1";
 const SLOTS = [
   { buyer: "c1", value: "3", voters: ["n1"] },
   { buyer: "c2", value: "4", voters: SERVERS },
@@ -49,6 +51,10 @@ function Picture({ width, height }: PictureProps<null>) {
         />
       </At>
       <ExampleTag x={6} y={16} anchor="start" size={13} />
+      <At x={width > 500 ? 28 : width - 96} y={width > 500 ? lid - 0.5 * card[1] : 16}>
+        <Mark kind="cross" size={size + 2} />
+        <Text x={size - 2} anchor="start" text={`${CRASHED} crashed`} size={size - 1} />
+      </At>
       {SLOTS.map(({ buyer, value, voters }, i) => {
         const hue = isChosen(voters) ? "good" : "bad";
         const top = -card[1] + 4;
@@ -57,6 +63,7 @@ function Picture({ width, height }: PictureProps<null>) {
             <Arrow from={[0, top - 8]} to={[0, top - arrow]} hue={hue} width={5} />
             {SERVERS.map((id, j) => {
               const hasVoted = voters.includes(id);
+              const isDown = id === CRASHED;
               return (
                 <At key={id} x={(j - 1) * (card[0] + 4)} y={top}>
                   <rect
@@ -66,9 +73,13 @@ function Picture({ width, height }: PictureProps<null>) {
                     rx={5}
                     strokeWidth={2}
                     strokeDasharray={hasVoted ? undefined : "6 4"}
-                    style={{ fill: hasVoted ? SCENERY.paper : "none", stroke: EDGE }}
+                    style={{
+                      fill: isDown ? SCENERY.stone : hasVoted ? SCENERY.paper : "none",
+                      stroke: EDGE,
+                    }}
                   />
                   <Text y={0.2 * card[1]} text={id} size={size} />
+                  {isDown && <Mark kind="cross" x={-card[0] / 2 + 2} y={2} size={size + 2} />}
                   {hasVoted ? (
                     <Head id={buyer} mood="neutral" y={0.62 * card[1]} size={0.42 * card[1]} />
                   ) : (
@@ -112,6 +123,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "An example: only A votes for Alice’s sale in slot 1, which is left empty. All three servers vote for Bob’s sale in slot 2, which is chosen. Seat 1 is skipped.",
+    "An example: only A, which then crashes, votes for Alice’s sale in slot 1, which is left empty. All three servers vote for Bob’s sale in slot 2, which is chosen. Seat 1 is skipped.",
   Picture,
 } satisfies Drawing<null>;

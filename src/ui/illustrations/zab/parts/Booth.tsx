@@ -24,11 +24,18 @@ import {
 
 const [AWNING, COUNTER, STRIPES] = [34, 24, 7];
 
+/** Returns the distance between the shelves of a booth. */
+export const pitchOf = (height: number, seats: number) => (height - COUNTER - AWNING - 4) / seats;
+
+/** Returns how far below a booth's top edge a shelf is. The lowest shelf is number 0. */
+export const shelfLevel = (height: number, seats: number, shelf: number) =>
+  height - COUNTER - (shelf + 0.5) * pitchOf(height, seats) - 1;
+
 const STATUS: Readonly<Record<string, string>> = {
   down: "crashed",
   looking: "no leader",
-  election: "candidate",
-  discovery: "candidate",
+  election: "taking over",
+  discovery: "taking over",
   joining: "joining",
   following: "follower",
   synchronization: "synchronizing",
@@ -148,6 +155,8 @@ interface BoothProps extends Size {
   readonly isCompared: boolean;
   /** Whether the roof leaves out the epoch that the server has promised. */
   readonly hidesEpoch?: boolean;
+  /** Whether the sign of a server that is joining says what it has promised. */
+  readonly showsPromise?: boolean;
 }
 
 /** Draws a booth with the origin at the top center. */
@@ -159,8 +168,8 @@ export function Booth(props: BoothProps) {
   const isRising = ["election", "discovery", "synchronization"].includes(state);
   const hue = isDown ? "gray" : leads ? "orange" : isRising ? "purple" : "blue";
   const [left, floor] = [-width / 2, height - COUNTER];
-  const pitch = (floor - AWNING - 4) / seats;
-  const levelOf = (seat: number) => floor - (seat - first + 0.5) * pitch - 1;
+  const pitch = pitchOf(height, seats);
+  const levelOf = (seat: number) => shelfLevel(height, seats, seat - first);
   const namesSeats = width > 150 && !isLab && !isForChild;
   const gutter = namesSeats ? 48 : first + seats > 100 ? 30 : 22;
   const blockX = gutter / 2 - 3;
@@ -172,7 +181,16 @@ export function Booth(props: BoothProps) {
   const showsSource = isCompared && !isForChild;
   const isCaughtUp = booth.hasCaughtUp && state === "following";
   const isBehind = state === "joining" && sales.some((sale) => sale.state === "refused");
-  const role = isCaughtUp ? "caught up" : isBehind ? "no gaps allowed" : (STATUS[state] ?? state);
+  const hasPromised = props.showsPromise === true && state === "joining" && !isForChild;
+  const role = hasPromised
+    ? `ignores epoch ${booth.promised - 1}`
+    : isBehind
+      ? "no gaps allowed"
+      : booth.hasCaughtUp && state === "joining"
+        ? "catching up"
+        : isCaughtUp
+          ? "caught up"
+          : (STATUS[state] ?? state);
   const status = nodeOf(id)?.status === "paused" ? "paused" : showsSource ? source : role;
   // In the lab, a gap soon moves out of view, so the counter keeps count.
   const hasSkipped = isLab && skipped > 0 && !isDown;
@@ -241,20 +259,6 @@ export function Booth(props: BoothProps) {
                 text={last > 0 ? `behind, at\nseat ${last}` : "nothing\nstored"}
               />
             )}
-            {showsSource &&
-              !isLab &&
-              !isPlanning &&
-              width > 150 &&
-              last === 0 &&
-              sales.length === 0 && (
-                <Text
-                  x={blockX}
-                  y={levelOf(first)}
-                  text={"no sales since\nits last sync"}
-                  size={13}
-                  weight={500}
-                />
-              )}
             {hasBin && (
               <At
                 x={
@@ -314,7 +318,7 @@ export function Booth(props: BoothProps) {
               ? SCENERY.stone
               : showsSource
                 ? SCENERY.sun
-                : isBehind
+                : isBehind || hasPromised
                   ? tint("good", 0.35)
                   : SCENERY.wood,
           stroke: EDGE,

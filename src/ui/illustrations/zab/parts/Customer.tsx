@@ -12,6 +12,8 @@ interface CustomerProps {
   readonly forgottenBy: string | undefined;
   /** Whether the leader skipped the seat that had been picked for the customer. */
   readonly isPassedOver: boolean;
+  /** The customer who most recently asked how many seats are sold. */
+  readonly reader: string | undefined;
 }
 
 /** Returns what a customer has to say about the front row, if it beats their usual speech. */
@@ -39,16 +41,15 @@ function useRemark({ id, seats, forgottenBy, isPassedOver }: CustomerProps) {
 }
 
 export function Customer(props: CustomerProps) {
-  const { id, size, seats, isSecret } = props;
+  const { id, size, seats, isSecret, reader } = props;
   const { isLab, nodeOf } = useEnvironment();
   const remark = useRemark(props);
+  const hasSeat = seats.some(({ owners }) => owners.includes(id));
+  // An earlier answer would distract from someone else's read.
+  const isBystander = reader !== undefined && reader !== id && !hasSeat;
   // A customer fades from the lobby while they're drawn in a seat, unless they have a request or a complaint.
   const isSeated =
-    !remark?.hue &&
-    !isLab &&
-    !isSecret &&
-    !nodeOf(id)?.waitingSince &&
-    seats.some(({ owners }) => owners.includes(id));
+    !remark?.hue && !isLab && !isSecret && !nodeOf(id)?.waitingSince && reader !== id && hasSeat;
   const isLarge = size > 60;
   // On a phone, a bubble leans away from the picture's edge.
   const shift = isLarge ? 0 : id === "c1" ? 3 : -4;
@@ -56,7 +57,7 @@ export function Customer(props: CustomerProps) {
   return (
     <>
       <LabNode id={id} x={-0.55 * size} y={-size / 2} width={1.1 * size} height={size + 18}>
-        <At opacity={isSeated ? 0.25 : 1}>
+        <At opacity={isSeated || isBystander ? 0.25 : 1}>
           <Person id={id} size={size} mood={isSecret ? "neutral" : remark?.mood} />
         </At>
         <Text y={size / 2 + 8} text={id} size={13} />
@@ -64,7 +65,7 @@ export function Customer(props: CustomerProps) {
       {remark ? (
         <Bubble {...bubble} text={remark.text} hue={remark.hue} />
       ) : (
-        !isSecret && <Speech id={id} {...bubble} />
+        !isSecret && !isBystander && <Speech id={id} {...bubble} />
       )}
     </>
   );
