@@ -6,7 +6,6 @@ import {
   EDGE,
   Emblem,
   ExampleTag,
-  Machine,
   Mark,
   SCENERY,
   Scenery,
@@ -16,12 +15,13 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Epoch, StampedPhoto } from "./parts/Epoch.tsx";
+import { MiniServer } from "./parts/MiniServer.tsx";
 import { PICKET } from "./parts/Yard.tsx";
 
 function Vote() {
   return (
     <>
-      <Machine id="A" x={-82} y={8} width={50} />
+      <MiniServer name="A" x={-82} y={6} width={48} />
       <path
         d="M-34 -34 V38"
         strokeWidth={3}
@@ -29,9 +29,15 @@ function Vote() {
         style={{ stroke: color("bad") }}
       />
       {["B", "C"].map((id, i) => (
-        <Machine key={id} id={id} x={16 + 66 * i} y={8} width={50} isLeader={id === "B"}>
-          <Emblem name="raised-hand" size={22} />
-        </Machine>
+        <MiniServer
+          key={id}
+          name={id}
+          x={16 + 66 * i}
+          y={6}
+          width={48}
+          role={id === "B" ? "primary" : "standby"}
+          emblem="raised-hand"
+        />
       ))}
     </>
   );
@@ -40,7 +46,7 @@ function Vote() {
 function Expiry() {
   return (
     <>
-      <Machine id="A" x={-82} y={8} width={50} />
+      <MiniServer name="A" x={-82} y={6} width={48} />
       <Timer x={82} y={12} left={0} hue="bad" size={44} />
       <Bubble x={-50} y={0} side="right" text="Time’s up!" size={13} />
     </>
@@ -50,9 +56,7 @@ function Expiry() {
 function Unplugging() {
   return (
     <>
-      <Machine id="A" x={-82} y={8} width={50} isDown>
-        <Emblem name="zzz" size={22} />
-      </Machine>
+      <MiniServer name="A" x={-82} y={6} width={48} role="down" emblem="snowflake" />
       <path d="M-4 12 C30 12 20 40 70 22" strokeWidth={3} style={{ fill: "none", stroke: EDGE }} />
       <At x={-20} y={12} rotate={-90}>
         <Emblem name="electric-plug" size={38} />
@@ -88,10 +92,10 @@ function Fence() {
 }
 
 const DEFENSES = [
-  { name: "A majority", stops: "two winners in one epoch", Scene: Vote },
-  { name: "A lease", stops: "a primary that checks the time", Scene: Expiry },
-  { name: "STONITH", stops: "one that froze after checking", Scene: Unplugging },
-  { name: "A fencing token", stops: "even its writes in flight", Scene: Fence },
+  { name: "A majority", stops: "two winners\nin one epoch", Scene: Vote },
+  { name: "A lease", stops: "a primary that\nchecks the time", Scene: Expiry },
+  { name: "STONITH", stops: "a primary that\nfroze after checking", Scene: Unplugging },
+  { name: "A fencing token", stops: "a write that’s\nalready in flight", Scene: Fence },
 ];
 
 function Picture({ width, height }: PictureProps<object>) {
@@ -109,13 +113,12 @@ function Picture({ width, height }: PictureProps<object>) {
             rx={10}
             fill={SCENERY.grass}
           />
-          <Text x={size} y={-2 * size} anchor="start" text={name} size={1.2 * size} />
+          <Text x={size} y={-1.7 * size} anchor="start" text={name} size={1.2 * size} />
           <Text
             x={size}
-            y={4}
+            y={0.45 * size}
             anchor="start"
             text={`stops ${stops}`}
-            max={0.34 * width}
             size={size}
             weight={500}
           />
@@ -134,6 +137,7 @@ export default {
     [720, 450],
     [370, 330],
   ],
-  describe: () => DEFENSES.map(({ name, stops }) => `${name} stops ${stops}.`).join(" "),
+  describe: () =>
+    DEFENSES.map(({ name, stops }) => `${name} stops ${stops.replace("\n", " ")}.`).join(" "),
   Picture,
 } satisfies Drawing<object>;

@@ -35,10 +35,11 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Album>) 
   const [, epoch, name] = /^e(\d+), block \d+: (\w+)$/.exec(write?.label ?? "") ?? [];
   const late = rejected ?? (name && !erased ? { photo: name, epoch: Number(epoch) } : null);
   const progress = rejected || write?.fate !== "flying" ? 1 : write.progress;
-  // The scene opens on the last third of the write's trip, which fills the whole road.
-  const x = road[0]! + (road[1]! - road[0]!) * Math.max(0, 3 * progress - 2);
-  const block = blocks[1];
   const half = photo / 2 + (isWide ? 20 : 10);
+  const end = fence === null ? disk - half - 0.7 * photo : road[1]!;
+  // The scene opens on the last third of the write's trip, which fills the whole road.
+  const x = road[0]! + (end - road[0]!) * Math.max(0, 3 * progress - 2);
+  const block = blocks[1];
   return (
     <>
       <Scenery

@@ -55,6 +55,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const xOf = (time: number) => 12 + ((width - 24) * time) / SPAN;
   const [leaseY, workY, half] = [0.21 * fence, 0.52 * fence, 0.07 * fence];
   const iceY = workY + 1.9 * half;
+  const rivalY = 0.765 * fence;
   const leases = [
     { name: "A’s lease", from: 0, to: EXPIRY, hue: "blue" },
     { name: "B’s lease", from: EXPIRY, to: SPAN, hue: "orange" },
@@ -80,7 +81,7 @@ function Picture({ width, height }: PictureProps<null>) {
           <rect
             y={-half}
             width={xOf(to) - xOf(from)}
-            height={iceY - leaseY + half}
+            height={rivalY - leaseY + 2 * half}
             style={{ fill: tint(hue, 0.12) }}
           />
           <rect
@@ -125,10 +126,14 @@ function Picture({ width, height }: PictureProps<null>) {
           <StampedPhoto photo="Wedding" size={photo} />
         </At>
       )}
+      <At x={xOf(EXPIRY) + 0.36 * photo} y={rivalY}>
+        <StampedPhoto photo="Beach" size={0.68 * photo} />
+        <Text x={0.5 * photo} anchor="start" text="B writes" size={font} />
+      </At>
       <g aria-live="polite">
         <Chip
           x={width / 2}
-          y={0.82 * fence}
+          y={fence - (isWide ? 31 : 23)}
           text={ENDINGS[outcome].text}
           hue={isWon ? "bad" : "gray"}
           look="solid"

@@ -22,9 +22,11 @@ import {
 } from "../kit/index.ts";
 import { Book, coverOf } from "../primary-backup/parts/Book.tsx";
 import { Client, Operator } from "../primary-backup/parts/People.tsx";
-import { ErasedPhoto, Photo } from "../primary-backup/parts/Photo.tsx";
+import { Photo } from "../primary-backup/parts/Photo.tsx";
 import { Cord, Pings } from "../primary-backup/parts/Watch.tsx";
 import { photoIn, Wire } from "../primary-backup/parts/Wire.tsx";
+import { remarksOnAlbums } from "./parts/remarks.ts";
+import { Trash } from "./parts/Trash.tsx";
 import { verdictOn } from "./parts/verdict.ts";
 
 interface Layout {
@@ -52,7 +54,7 @@ const WIDE: Layout = {
     op: [240, 376],
   },
   corner: [360, 300],
-  erased: [262, 36],
+  erased: [80, 358],
   links: [
     ["op", "n1", [190, 342], [250, 256]],
     ["op", "n3", [278, 408], [418, 408]],
@@ -80,7 +82,7 @@ const NARROW: Layout = {
     op: [136, 264],
   },
   corner: [185, 210],
-  erased: [152, 24],
+  erased: [39, 246],
   links: [
     ["op", "n1", [108, 244], [148, 182]],
     ["op", "n3", [164, 290], [209, 290]],
@@ -129,14 +131,9 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
   return from.startsWith("c") || to.startsWith("c");
 }
 
-/** Relabels a refusal with the comparison of epochs that caused it. */
-function withReason(message: Traveler, { albums }: Albums): Traveler {
-  if (!message.label.startsWith("refused")) return message;
-  const [old, current] = [message.to, message.from].map(
-    (node) => albums.find(({ id }) => id === node)?.epoch ?? 0,
-  );
-  return old! < current! ? { ...message, label: `no: ${old} < ${current}` } : message;
-}
+/** Relabels a refusal with its reason. */
+const withReason = (message: Traveler): Traveler =>
+  message.label.startsWith("refused") ? { ...message, label: "old epoch!" } : message;
 
 const saysSaved = (screen: Screen | undefined): boolean =>
   screen !== undefined && screen.isUpload && screen.outcome === "ok";
@@ -291,7 +288,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { isForChild, isCut } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
-  const { book, person, photo, places, corner } = layout;
+  const { book, person, places, corner } = layout;
   const { albums, screens, saved, lost, watch, hasPlug } = facts;
   const at = (id: string) => ({ x: places[id]![0], y: places[id]![1] });
   const isHidden = deciding !== null;
@@ -311,6 +308,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const isRobbed = (id: string) =>
     !isHidden && saved.some((one) => one.client === id && one.isLost && (isSettled || !one.copies));
+  const remarks = isWide && !isHidden && !hasPlug ? remarksOnAlbums(screens, erased) : [];
   const verdict = isHidden ? null : verdictOn(facts);
   return (
     <>
@@ -375,11 +373,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         layout={layout}
         messages={messages
           .filter((one) => matters(one, facts))
-          .map((one) => (isWide ? withReason(one, facts) : one))}
+          .map((one) => (isWide ? withReason(one) : one))}
         isSplit={isSplit}
         isHidden={isHidden}
         isFenced={hasPlug && albums[0]!.isDown}
       />
+      {remarks.map((text, i) => (
+        <Bubble
+          key={text}
+          x={at(`c${i + 1}`).x + (i === 0 ? 50 : 42)}
+          y={32}
+          side="right"
+          text={text}
+          hue="bad"
+          size={15}
+        />
+      ))}
       {verdict && (
         <Chip
           x={at("op").x - (isWide ? 30 : 34)}
@@ -392,17 +401,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {erased.length > 0 && !isHidden && (
         <At x={layout.erased[0]} y={layout.erased[1]}>
-          {erased.map((name, i) => (
-            <ErasedPhoto key={name} x={1.3 * photo * i} photo={name} size={1.2 * photo} />
-          ))}
-          <Chip
-            x={0.65 * photo * (erased.length - 1)}
-            y={0.6 * photo + 10}
-            text="erased"
-            hue="bad"
-            look="solid"
-            size={isWide ? 15 : 13}
-          />
+          <Trash photos={erased} isWide={isWide} />
         </At>
       )}
     </>

@@ -1,11 +1,11 @@
 /** Six servers that need a primary. The learner sets the quorum, and then tests it by moving a partition. */
 import {
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
   ExampleTag,
-  Machine,
   Panel,
   SCENERY,
   Scenery,
@@ -17,10 +17,11 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { useDial } from "../kit/use-dial.ts";
-import { Throne } from "./parts/Throne.tsx";
+import { MiniServer } from "./parts/MiniServer.tsx";
 
 const SERVERS = ["A", "B", "C", "D", "E", "F"];
 const COUNT = SERVERS.length;
+const QUORUMS = [2, 3, 4, 5, 6];
 const MAJORITY = COUNT / 2 + 1;
 
 function verdictOf(quorum: number, crowns: number): { text: string; hue: Hue } {
@@ -35,14 +36,17 @@ function verdictOf(quorum: number, crowns: number): { text: string; hue: Hue } {
 
 function Picture({ width, height }: PictureProps<object>) {
   const cut = useDial("Servers on the left", [1, 2, 3, 4, 5], 1);
-  const quorum = useDial("Quorum", [2, 3, 4, 5, 6], 2);
+  const quorum = useDial("Quorum", QUORUMS, 2);
   const [pitch, size] = [(width - 24) / COUNT, width > 500 ? 20 : 14];
   const xOf = (servers: number) => 12 + pitch * servers;
   const sides = [
-    { first: 0, votes: cut.value },
-    { first: cut.value, votes: COUNT - cut.value },
+    { first: 0, votes: cut.value, candidate: 0 },
+    { first: cut.value, votes: COUNT - cut.value, candidate: COUNT - 1 },
   ];
-  const crowns = sides.filter(({ votes }) => votes >= quorum.value).length;
+  const winners = sides
+    .filter(({ votes }) => votes >= quorum.value)
+    .map(({ candidate }) => candidate);
+  const stopOf = (votes: number) => width * (0.2 + 0.12 * votes);
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
@@ -53,43 +57,56 @@ function Picture({ width, height }: PictureProps<object>) {
           <At key={i} x={xOf(first + votes / 2)}>
             <Panel
               x={3 - (votes * pitch) / 2}
-              y={0.4 * height}
+              y={0.29 * height}
               width={votes * pitch - 6}
-              height={0.3 * height}
+              height={0.39 * height}
               hue={wins ? "orange" : "gray"}
             />
-            <At y={0.26 * height} scale={height / 450}>
-              {wins ? (
-                <Throne isAbandoned={false} />
-              ) : (
-                <Emblem name="person-shrugging" y={20} size={64} />
-              )}
-            </At>
-            <Text y={0.655 * height} text={votes === 1 ? "1 vote" : `${votes} votes`} size={size} />
+            {!wins && <Emblem name="person-shrugging" y={0.23 * height} size={0.55 * pitch} />}
+            <Text y={0.63 * height} text={votes === 1 ? "1 vote" : `${votes} votes`} size={size} />
           </At>
         );
       })}
       {SERVERS.map((id, i) => (
-        <Machine
+        <MiniServer
           key={id}
-          id={id}
+          name={id}
           x={xOf(i + 0.5)}
-          y={0.52 * height}
-          width={0.7 * pitch}
-          height={0.17 * height}
-        >
-          <Emblem name="raised-hand" size={1.6 * size} />
-        </Machine>
+          y={0.48 * height}
+          width={0.72 * pitch}
+          role={winners.includes(i) ? "primary" : "standby"}
+          emblem="raised-hand"
+        />
+      ))}
+      {winners.map((i) => (
+        <Bubble
+          key={i}
+          x={xOf(i + 0.5)}
+          y={0.28 * height}
+          text={"I’m in\ncharge!"}
+          hue={winners.length > 1 ? "bad" : undefined}
+          size={size}
+        />
+      ))}
+      {QUORUMS.map((votes) => (
+        <Text
+          key={votes}
+          x={stopOf(votes)}
+          y={0.77 * height + 24}
+          text={String(votes)}
+          hue={votes === quorum.value ? "blue" : "gray"}
+          size={size}
+        />
       ))}
       <path
-        d={`M${xOf(cut.value)} ${0.11 * height} V${0.73 * height}`}
+        d={`M${xOf(cut.value)} ${0.11 * height} V${0.7 * height}`}
         strokeWidth={4}
         strokeDasharray="9 7"
         style={{ stroke: color("bad") }}
       />
       <Text
         x={16}
-        y={0.8 * height}
+        y={0.77 * height}
         anchor="start"
         text={`Quorum: ${quorum.value} of ${COUNT}`}
         size={size + 2}
@@ -98,15 +115,15 @@ function Picture({ width, height }: PictureProps<object>) {
       <g aria-live="polite">
         <Chip
           x={width / 2}
-          y={0.92 * height}
-          {...verdictOf(quorum.value, crowns)}
+          y={0.93 * height}
+          {...verdictOf(quorum.value, winners.length)}
           look="solid"
           size={size}
         />
       </g>
       <Cheer when={quorum.value === MAJORITY} />
-      <Thumb dial={cut} at={(servers) => [xOf(servers), 0.3 * height]} isBare />
-      <Thumb dial={quorum} at={(votes) => [width * (0.2 + 0.12 * votes), 0.8 * height]} />
+      <Thumb dial={cut} at={(servers) => [xOf(servers), 0.2 * height]} isBare />
+      <Thumb dial={quorum} at={(votes) => [stopOf(votes), 0.77 * height]} />
     </>
   );
 }

@@ -31,6 +31,8 @@ interface ServerProps {
   readonly hasEpoch?: boolean;
   /** Whether being down means that it was unplugged on purpose, which isn't a failure. */
   readonly hasPlug?: boolean;
+  /** Whether another server just voted against it. */
+  readonly isRefused?: boolean;
 }
 
 /** After this much silence, in simulated µs, a standby has missed a heartbeat, and its timer appears. */
@@ -45,6 +47,7 @@ export function Server({
   isHidden,
   hasEpoch = true,
   hasPlug = false,
+  isRefused = false,
 }: ServerProps) {
   const { isForChild, you, nodeOf } = useEnvironment();
   const [right, low] = isWide ? [48, 40] : [34, 27];
@@ -160,6 +163,8 @@ export function Server({
               <At key={i} x={(i - (voters - 1) / 2) * slot}>
                 {i < votes.length ? (
                   <Mark kind="check" size={slot - 2} />
+                ) : isRefused && i === votes.length ? (
+                  <Mark kind="cross" size={slot - 2} />
                 ) : (
                   <circle
                     r={slot / 2 - 3}
