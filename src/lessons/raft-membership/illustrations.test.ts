@@ -115,3 +115,7 @@ test.each([
 ])("the title of %s at %d s compares the lists", (run, seconds, title) => {
   expect(figureOf(play(scenario, `${run}.txt`, seconds), "lists")).toMatchObject({ title });
 });
+
+test("the first scene doesn’t mention the no-op", () => {
+  expect(factsAt("1-two-at-once", 6.9).councils).toMatchObject([{ subject: "follow n2" }]);
+});

@@ -29,6 +29,7 @@ import {
   hubOf,
   tourMetric,
   tourServerOf,
+  type Erased,
   type Groups,
   type Tour,
   type TourClient,
@@ -49,6 +50,8 @@ export interface Member extends TourServer {
   readonly isRefusing: boolean;
   /** The last write in its log, however far back that is. */
   readonly write: { readonly index: number; readonly text: string } | null;
+  /** The last booking that was overwritten in its log. */
+  readonly erased: string | null;
 }
 
 /** One list of voters that a server needs a majority of. */
@@ -59,7 +62,7 @@ export interface Council {
   /** What is being counted, such as `has Oslo`, and the running voters that count. */
   readonly subject: string;
   readonly backers: readonly NodeId[];
-  /** Whether crashes or cut links keep the owner from reaching a majority. */
+  /** Whether crashes, cut links, or a newer term keep the owner from reaching a majority. */
   readonly isBlocked: boolean;
 }
 
@@ -88,17 +91,18 @@ function subjectOf(command: Command): string | null {
 }
 
 /** Counts a server's votes until its first follower replies, and from then on the copies of its latest entry. */
-function councilsOf(node: NodeState, world: World): Council[] {
+function councilsOf(node: NodeState, world: World, namesNoOp = false): Council[] {
   const reachable = serversOf(world).filter(
     (peer) => raftOf(peer) && (peer === node || !world.network.link(node.index, peer.index)?.cut),
   );
-  const { id, log, members, granted, matchIndex, commitIndex } = raftOf(node)!;
+  const { id, log, members, granted, matchIndex, commitIndex, currentTerm } = raftOf(node)!;
+  const isLeader = node.stateName === "leader";
+  const willing = reachable.filter((peer) => !isLeader || raftOf(peer)!.currentTerm <= currentTerm);
   const position = log.entries.findLastIndex(({ command }) => subjectOf(command) !== null);
   const entry = log.entries[position];
-  const isVoting =
-    node.stateName === "leader"
-      ? Object.values(matchIndex).every((matched) => matched === 0)
-      : node.stateName === "candidate";
+  const isVoting = isLeader
+    ? Object.values(matchIndex).every((matched) => matched === 0)
+    : node.stateName === "candidate";
   const index = log.baseIndex + position + 1;
   const holders = serversOf(world).filter((peer) => termAt(logIn(peer), index) === entry?.term);
   // A crash doesn't undo a commit, so from then on the count is of the voters that could store the next entry.
@@ -106,7 +110,11 @@ function councilsOf(node: NodeState, world: World): Council[] {
   const backers = isVoting
     ? granted
     : (isSettled ? reachable : holders.filter(raftOf)).map(({ spec }) => spec.id);
-  const deed = isSettled ? "can answer" : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`;
+  const copies =
+    isLeader && !namesNoOp && entry?.command.is === "noop"
+      ? `follow ${id}`
+      : `stored ${(entry && subjectOf(entry.command)) ?? "it"}`;
+  const deed = isSettled ? "can answer" : copies;
   return listsOf(members).map((voters, i, { length }) => ({
     owner: id,
     age: length === 1 ? null : i === 0 ? "old" : "new",
@@ -114,7 +122,7 @@ function councilsOf(node: NodeState, world: World): Council[] {
     subject: isVoting ? `voted for ${id}` : deed,
     backers: voters.filter((voter) => backers.includes(voter)),
     isBlocked:
-      reachable.filter(({ spec }) => voters.includes(spec.id)).length < majority(voters.length),
+      willing.filter(({ spec }) => voters.includes(spec.id)).length < majority(voters.length),
   }));
 }
 
@@ -161,6 +169,7 @@ interface Focus {
 function assemblyOf(
   world: World,
   tour: Tour,
+  erased: Erased,
   { isCounted = true, marksBackers = isCounted, order = [0, 1, 2, 3, 4], logFrom = 1 }: Focus,
 ): Assembly {
   const [servers, running] = [serversOf(world), runningIn(world)];
@@ -186,6 +195,7 @@ function assemblyOf(
       isListCommitted: own.index <= server.commitIndex,
       change: changeOf(voters, own.configuration.voters),
       write: lastWriteOf(node),
+      erased: erased[server.id] ?? null,
       isRemoved:
         voters.includes(server.id) &&
         owners.length > 0 &&
@@ -194,7 +204,10 @@ function assemblyOf(
       isLearner: running.some(({ catchingUp }) => catchingUp?.servers.includes(server.id)),
     };
   });
-  const councils = owners.flatMap((node) => councilsOf(node, world)).slice(0, COUNCILS);
+  // Only the scene that shows the newest entries explains no-ops.
+  const councils = owners
+    .flatMap((node) => councilsOf(node, world, logFrom > 1))
+    .slice(0, COUNCILS);
   return {
     ...tour,
     clients: tour.clients.map((client) => withChange(client, world)),
@@ -230,9 +243,9 @@ const assemblyMetric = (
   focus: Focus = {},
   titleOf: (facts: Assembly) => string = () => DRAWINGS[drawing].title,
 ) =>
-  tourMetric(id, (world, tour): Illustration<Assembly> | null => {
+  tourMetric(id, (world, tour, erased): Illustration<Assembly> | null => {
     if (serversOf(world).length > SERVERS) return null;
-    const facts = assemblyOf(world, tour, focus);
+    const facts = assemblyOf(world, tour, erased, focus);
     return { type: "illustration", name: DRAWINGS[drawing].name, title: titleOf(facts), facts };
   });
 
@@ -320,7 +333,7 @@ export interface Fork extends Assembly {
   readonly branches: readonly (readonly NodeId[])[];
 }
 
-const fork = tourMetric("fork", (world, tour): Illustration<Fork> => {
+const fork = tourMetric("fork", (world, tour, erased): Illustration<Fork> => {
   const { voters: original = [] } = serversOf(world)[0]!.spec.config as RaftConfig;
   const lists = runningIn(world).flatMap(({ members }) => listsOf(members));
   const branches = [-1, 1].flatMap((change) =>
@@ -330,7 +343,7 @@ const fork = tourMetric("fork", (world, tour): Illustration<Fork> => {
     type: "illustration",
     name: "raft-membership/fork",
     title: "How the list changed",
-    facts: { ...assemblyOf(world, tour, {}), original, branches },
+    facts: { ...assemblyOf(world, tour, erased, {}), original, branches },
   };
 });
 
@@ -338,6 +351,7 @@ const WITHOUT_E = [0, 1, 2, 3];
 
 export const illustrations = [
   assemblyMetric("council", "council"),
+  assemblyMetric("promise", "council", {}, () => "Does “booked” mean booked?"),
   assemblyMetric("lists", "council", {}, differenceIn),
   assemblyMetric("uncounted", "council", { isCounted: false }, differenceIn),
   assemblyMetric("quartet", "council", { isCounted: false, order: WITHOUT_E }),

@@ -245,6 +245,7 @@ const own = lesson({
     members: "team",
     "not a voter": "visitor",
     learner: "copying",
+    "Does “booked” mean booked?": "Is a promise a promise?",
     "Each server has a list of the voters": "Everyone has a list of the team",
     "The lists of voters differ by 1 server": "The lists differ by one friend",
     "The lists of voters differ by 2 servers": "The lists differ by two friends",

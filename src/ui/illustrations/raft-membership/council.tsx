@@ -40,7 +40,10 @@ function Picture(props: PictureProps<Assembly>) {
   if (height < 250) return <Strip {...props} />;
   // In the lab, the servers that Alice can reach come first, so that a partition needs only one wall.
   const sideOf = ({ id }: Member) => Number(isLab && isCut("c1", id));
-  const members = props.facts.members.toSorted((a, b) => sideOf(a) - sideOf(b));
+  const members = props.facts.members
+    .toSorted((a, b) => sideOf(a) - sideOf(b))
+    // The lab books the same cities over and over, so an old erasure says nothing about the current show.
+    .map((member) => (isLab ? { ...member, erased: null } : member));
   const facts = { ...props.facts, members };
   const [size, floor, tallies] = width > 500 ? [90, 240, 326] : [52, 154, 216];
   return (

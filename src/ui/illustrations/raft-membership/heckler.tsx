@@ -4,6 +4,7 @@ import {
   Arrow,
   At,
   Chip,
+  color,
   Crown,
   Emblem,
   ExampleTag,
@@ -26,6 +27,13 @@ const WIDE = { top: 146, size: 84, text: 18, row: 46 };
 const NARROW = { top: 106, size: 50, text: 13, row: 38 };
 const [SERVERS, REMOVED] = [["n1", "n2", "n3", "n4"], "n3"];
 const VOTERS = SERVERS.filter((id) => id !== REMOVED);
+
+/** Says which half of the rule is missing, and then reads the whole rule back. */
+function promptFor({ action, condition }: Rule): string {
+  if (action && condition) return `Your rule: “${action} ${condition}.”`;
+  if (action) return "When? Pick from the bottom row.";
+  return "What should a voter do? Pick from the top row.";
+}
 
 function Picture({ width, height }: PictureProps<null>) {
   const { nameOf } = useEnvironment();
@@ -89,6 +97,7 @@ function Picture({ width, height }: PictureProps<null>) {
           >
             <Text text={width > 500 ? `Test ${i + 1}: ${each}` : each} size={text} />
           </Button>
+          {each === trial && <path d="M-9 19 h18 l-9 10 Z" style={{ fill: color("blue") }} />}
           {tried.includes(each) && (
             <Mark
               x={button / 2 - 4}
@@ -157,7 +166,7 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={leader === null ? "bad" : "good"}
         size={text}
       />
-      <Text x={width / 2} y={desk + text} text="Rule for vote requests (one per row)" size={text} />
+      <Text x={width / 2} y={desk + text} text={promptFor(rule)} size={text} />
       {ACTIONS.map((action, i) => option(action, i, 0, { action }))}
       {CONDITIONS.map((condition, i) => option(condition, 1 - i, 1, { condition }))}
       <Cheer when={TRIALS.every(passes)} />

@@ -62,6 +62,9 @@ function Picture(props: PictureProps<Assembly>) {
           (Math.max(...places) + 1) * pitch - 3,
         ];
         const hue = hueOfList(council.voters);
+        const hasSwitched =
+          council.age === null &&
+          members.some(({ id, change }) => id === council.owner && change !== null);
         const aside = council.age === null ? 0 : council.age === "old" ? -0.5 : 0.5;
         return (
           <g key={`${council.owner} ${council.age === "old"}`}>
@@ -79,7 +82,7 @@ function Picture(props: PictureProps<Assembly>) {
               <Padlock council={council} scale={isWide ? 1 : 0.75} />
               <Text
                 x={-4.2 * size + (isWide ? -8 : 3)}
-                text={titleOf(council)}
+                text={titleOf(hasSwitched ? { ...council, age: "new" } : council)}
                 max={2.5 * size}
                 hue={hue}
                 size={size}

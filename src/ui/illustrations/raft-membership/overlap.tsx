@@ -21,14 +21,31 @@ function Picture(props: PictureProps<Groups>) {
   const [old, next] = facts.groups;
   const isSafe = old!.members.some((id) => next!.members.includes(id));
   const drawServer = (id: string, hue: Hue, room: number) => (
-    <At y={(hue === "good" ? -0.4 : -0.29) * room}>
+    <At y={(hue === "good" ? -0.36 : -0.29) * room}>
       <Voter id={id} hue={hue} size={0.58 * room} expression={isSafe ? "glad" : "angry"} isRaised />
       {hue === "good" && (
         <Chip y={0.58 * room + 12} text="in both" hue="good" look="solid" size={13} />
       )}
     </At>
   );
-  if (width < 500) return <Loops {...props} drawServer={drawServer} />;
+  const verdict = isSafe ? "Only one side\ncan win" : "Both sides\ncan win!";
+  const tone = isSafe ? "good" : "bad";
+  if (width < 500)
+    return (
+      <>
+        <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+        <Loops {...props} drawServer={drawServer} />
+        <Chip
+          x={width - 8}
+          y={20}
+          anchor="end"
+          text={verdict.replace("\n", " ")}
+          hue={tone}
+          look="solid"
+          size={13}
+        />
+      </>
+    );
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -37,13 +54,7 @@ function Picture(props: PictureProps<Groups>) {
         {(isSafe ? [0] : [-32, 32]).map((x) => (
           <Crown key={x} x={x} y={-28} size={54} />
         ))}
-        <Chip
-          y={24}
-          text={isSafe ? "Only one side\ncan win" : "Both sides\ncan win!"}
-          hue={isSafe ? "good" : "bad"}
-          look="solid"
-          size={18}
-        />
+        <Chip y={24} text={verdict} hue={tone} look="solid" size={18} />
       </At>
     </>
   );

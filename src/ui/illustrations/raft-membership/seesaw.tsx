@@ -16,10 +16,10 @@ import { Banner } from "../raft-replication/parts/Skyline.tsx";
 import { describeAssembly } from "./parts/describe.ts";
 import { withRegret } from "./parts/loss.ts";
 import { Plank, seatOf } from "./parts/Plank.tsx";
-import { remarkOf } from "./parts/reactions.ts";
+import { remarkOf, weakestOf } from "./parts/reactions.ts";
 import { Robot } from "./parts/Robot.tsx";
 import { destinationOf, Showtime } from "./parts/Showtime.tsx";
-import { countOf, Verdict } from "./parts/Tallies.tsx";
+import { countOf, titleOf, Verdict } from "./parts/Tallies.tsx";
 
 const WIDE = { banner: 88, pivot: 250, stand: 66, rider: 90, bystander: 62, text: 19 };
 const NARROW = { banner: 64, pivot: 176, stand: 44, rider: 54, bystander: 42, text: 13 };
@@ -29,7 +29,9 @@ function Picture(props: PictureProps<Assembly>) {
   const { isForChild, dialFor } = useEnvironment();
   if (destinationOf(facts)) return <Showtime {...props} />;
   const { banner, pivot, stand, rider, bystander, text } = width > 500 ? WIDE : NARROW;
-  const [council] = facts.councils;
+  const [council] = weakestOf(facts.councils);
+  // During joint consensus, a server that is off the seesaw may be a voter on the other list.
+  const isJoint = Boolean(council?.age);
   const [voters, backers] = [council?.voters ?? [], council?.backers ?? []];
   const silent = voters.filter((id) => !backers.includes(id));
   const outsiders = facts.members.map(({ id }) => id).filter((id) => !voters.includes(id));
@@ -71,16 +73,20 @@ function Picture(props: PictureProps<Assembly>) {
       })}
       {outsiders.length > 0 && (
         <Text
-          x={width - 14 - (outsiders.length * gap) / 2}
+          x={width - 14 - (Math.max(outsiders.length, isJoint ? 2 : 1) * gap) / 2}
           y={height - 14}
-          text="no vote"
+          text={isJoint ? "not on this list" : "no vote"}
           size={Math.min(text, 16)}
         />
       )}
       {council && (
         <At x={0.27 * width} y={height - (setting ? 3.2 : 4.2) * text}>
           <Text
-            text={`${countOf(council)} ${isForChild ? "say yes" : council.subject}`}
+            text={
+              isJoint
+                ? `${titleOf(council)}: ${countOf(council)}`
+                : `${countOf(council)} ${isForChild ? "say yes" : council.subject}`
+            }
             size={1.1 * text}
           />
           <Verdict council={council} facts={facts} y={1.8 * text} size={text + 2} />

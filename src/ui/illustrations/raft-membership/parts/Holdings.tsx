@@ -2,7 +2,7 @@
 import type { Assembly, Member } from "../../../../lessons/raft-membership/illustrations.ts";
 import { At, Chip, Explained, hueOf, Text, useEnvironment } from "../../kit/index.ts";
 import { hueOfList, List } from "./List.tsx";
-import { isJoining } from "./reactions.ts";
+import { hasLostShow, isJoining } from "./reactions.ts";
 
 /** What a picture shows under a server's list: nothing, its latest booking, or its log from an index on. */
 export type Detail = "none" | "city" | { readonly logFrom: number };
@@ -54,6 +54,7 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
   if (role === "down")
     return <Text text={isForChild ? "asleep" : isRemoved ? "removed" : "down"} size={size} />;
   const isSeated = facts.councils.some(({ voters }) => voters.includes(member.id));
+  const lost = detail === "city" && lists.length < 2 && hasLostShow(member, facts) && member.erased;
   return (
     <>
       {isJoining(member, facts) ? (
@@ -77,8 +78,11 @@ export function Holdings({ member, facts, detail, isWide }: HoldingsProps) {
           </At>
         ))
       )}
-      {detail === "city" && write && lists.length < 2 && (
+      {lost && <Chip x={isWide ? -30 : 0} y={pitch + 1} text={lost} look="gone" size={size} />}
+      {/* A phone has room for only one city, and the erased one matters more. */}
+      {detail === "city" && write && lists.length < 2 && (isWide || !lost) && (
         <Chip
+          x={lost ? 30 : 0}
           y={pitch + 1}
           text={write.text}
           hue={hueOf(write.text)}

@@ -38,7 +38,7 @@ export function Messages({
     if (isLab) return label;
     // Only the scene that shows the newest entries explains no-ops.
     if (label === "copy no-op" && facts.logFrom === 1) return "copy 1 entry";
-    return label === "would not vote" ? "no, we have a leader" : label;
+    return label === "would not vote" ? "no, I keep my term" : label;
   };
   const known = messages
     .filter((one) => isLab || !isNoise(one, messages, facts))

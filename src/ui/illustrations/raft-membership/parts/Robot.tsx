@@ -18,7 +18,14 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { hueOfList } from "./List.tsx";
-import { expressionOf, isBacker, isJoining, isPowerless, type Expression } from "./reactions.ts";
+import {
+  expressionOf,
+  hasLostShow,
+  isBacker,
+  isJoining,
+  isPowerless,
+  type Expression,
+} from "./reactions.ts";
 
 const EYES = "M-12 19 v5 M12 19 v5";
 const SMILE = "M-9 32 q9 10 18 0";
@@ -146,6 +153,14 @@ export function Robot({ member, facts, size, isUnknown = false, hasTerm = false 
             ) : (
               !member.isRemoved && <Mark kind="cross" x={35} y={3} size={22} />
             ))}
+          {!member.isRemoved && hasLostShow(member, facts) && (
+            <Explained
+              as="Trash can: a confirmed booking was erased"
+              forChild="Trash can: a promised plan got erased"
+            >
+              <Emblem name="wastebasket" x={48} y={64} size={42} />
+            </Explained>
+          )}
           {member.isRemoved && (
             <Explained as="Suitcase: a removed server" forChild="Suitcase: left the team">
               <Emblem name="luggage" x={46} y={66} size={38} />

@@ -55,8 +55,9 @@ export function Row({ facts, width, top, size, detail, deciding = null }: RowPro
       )}
       {facts.members.map((member, i) => {
         const isUnknown = deciding !== null && deciding !== member.id;
-        // Terms matter only once there's a second leader.
-        const hasTerm = isLab || (member.role === "leader" && facts.leaders.length > 1);
+        // Terms matter only once there's a second leader, and two runs have no room for them.
+        const hasTerm =
+          isLab || (detail !== null && member.role === "leader" && facts.leaders.length > 1);
         return (
           <At key={member.id} x={(i + 0.5) * pitch} y={top}>
             <Robot

@@ -15,6 +15,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { Landmark } from "../../raft-replication/parts/Skyline.tsx";
+import { Recap } from "./Recap.tsx";
 import { Row } from "./Row.tsx";
 
 interface HallProps {
@@ -30,7 +31,8 @@ function Hall({ city, hasFans, hasStar, width, height }: HallProps) {
   const { isForChild } = useEnvironment();
   const [half, floor] = [width / 2, 0.74 * height];
   const isHit = hasFans && hasStar;
-  const unit = Math.min(0.42 * height, 0.4 * width);
+  // Alice's bubble has to fit between her head and the city's sign.
+  const unit = Math.min(0.42 * height, 0.4 * width, floor - 54);
   const seats = Math.floor(width / (0.42 * unit)) - 1;
   const size = width > 300 && height > 220 ? 18 : 13;
   const cheer = isForChild ? "Hooray!" : "Encore!";
@@ -107,12 +109,12 @@ function Hall({ city, hasFans, hasStar, width, height }: HallProps) {
 export const destinationOf = ({ clients }: Assembly): string | null =>
   clients.find(({ flewTo }) => flewTo !== null)?.flewTo ?? null;
 
-/** Draws the hall that Alice flew to and the one that her fans went to. The servers stand below if there's room. */
+/** Draws the hall that Alice flew to and the one that her fans went to. Below them are the servers or, in one of two runs, a recap. */
 export function Showtime({ facts, width, height }: PictureProps<Assembly>) {
   const destination = destinationOf(facts);
   const cities = [...new Set([destination, facts.show])].filter((city) => city !== null);
   const [isWide, hasRow] = [width > 500, height > 250];
-  const hall = hasRow ? 0.6 * height : height;
+  const hall = hasRow ? 0.6 * height : height - 30;
   const room = (width + 6) / cities.length;
   return (
     <>
@@ -128,7 +130,7 @@ export function Showtime({ facts, width, height }: PictureProps<Assembly>) {
           />
         </At>
       ))}
-      {hasRow && (
+      {hasRow ? (
         <Row
           facts={{ ...facts, isCounted: false, marksBackers: false }}
           width={width}
@@ -136,6 +138,8 @@ export function Showtime({ facts, width, height }: PictureProps<Assembly>) {
           size={isWide ? 82 : 52}
           detail="city"
         />
+      ) : (
+        <Recap facts={facts} width={width} y={hall + 15} />
       )}
     </>
   );

@@ -2,7 +2,7 @@
 import type { Assembly, Council } from "../../../../lessons/raft-membership/illustrations.ts";
 import { At, Chip, color, Mark, SURFACE, Text, tint, useEnvironment } from "../../kit/index.ts";
 import { hueOfList } from "./List.tsx";
-import { isDoomed, isSplit, shortfallOf } from "./reactions.ts";
+import { isDoomed, isSplit, shortfallOf, weakestOf } from "./reactions.ts";
 
 export const titleOf = ({ age, owner }: Council): string =>
   age === null ? `${owner}’s list` : `${age} list`;
@@ -63,7 +63,10 @@ interface TalliesProps {
 
 export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesProps) {
   const { isForChild } = useEnvironment();
-  const { councils, members, isCounted, marksBackers } = facts;
+  const { members, isCounted, marksBackers } = facts;
+  // Three strips don't fit, so a leader with both lists then shows only the one that decides its fate.
+  const isCrowded = facts.councils.length > 2;
+  const councils = isCrowded ? weakestOf(facts.councils) : facts.councils;
   const isWide = width > 500;
   const pitch = width / members.length;
   const xOf = (voter: string) => (members.findIndex(({ id }) => id === voter) + 0.5) * pitch;
@@ -75,12 +78,13 @@ export function Tallies({ facts, width, top, bottom, isAsked = false }: TalliesP
     const xs = council.voters.map(xOf);
     const [first, last] = [Math.min(...xs), Math.max(...xs)];
     // A short list's strip grows until its words fit.
-    const span = Math.max(last - first + pitch - 12, isWide ? 276 : 222);
+    const span = Math.max(last - first + pitch - 12, isWide ? 276 : 222, isCrowded ? 256 : 0);
     const isRoomy = span >= 420;
     const middle = Math.min(Math.max((first + last) / 2, span / 2 + 4), width - span / 2 - 4);
     const hue = hueOfList(council.voters);
     const deed = isRoomy ? ` ${isForChild ? "say yes" : council.subject}` : "";
-    const words = `${titleOf(council)}: ${countOf(council)}${deed} · `;
+    const whose = isCrowded && council.age !== null ? `${council.owner}’s ` : "";
+    const words = `${whose}${titleOf(council)}: ${countOf(council)}${deed} · `;
     const notches = xs
       .toSorted((a, b) => a - b)
       .flatMap((x, k, sorted): Notch[] => {

@@ -12,6 +12,11 @@ test("voting no doesn’t help, because the term does the damage", () => {
   expect(leadersUnder({ action: "Vote no", condition: "if I hear a leader" })[0]).toBeNull();
 });
 
+test("voting no gets its own explanation", () => {
+  const rule: Rule = { action: "Vote no", condition: "if I hear a leader" };
+  expect(outcomeOf(rule, TRIALS[0]).news).toContain("votes no");
+});
+
 test("ignoring every higher term blocks real elections too", () => {
   const rule: Rule = { action: "Ignore it", condition: "if its term is higher" };
   expect(leadersUnder(rule)).toEqual(["n1", null]);

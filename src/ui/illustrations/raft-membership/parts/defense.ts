@@ -32,7 +32,10 @@ export function outcomeOf({ action, condition }: Rule, trial: Trial): Outcome {
           candidate: "n3",
           leader: null,
           term,
-          news: "n3 gets no votes, but n1 adopts term 2 and steps down.",
+          news:
+            response === "Vote no"
+              ? "n1 votes no, but it still adopts term 2 and steps down."
+              : "n3 gets no votes, but n1 adopts term 2 and steps down.",
         };
   return response === undefined
     ? { candidate: "n2", leader: "n2", term, news: "n4 votes for n2, which takes over." }

@@ -17,7 +17,9 @@ export function withRegret(facts: Assembly, isChallenge = false): Assembly {
     return {
       ...facts,
       clients: clients.map((client) =>
-        client.state === "served" ? { ...client, says: null, state: "idle" } : client,
+        client.state === "served"
+          ? { ...client, says: client.id === "a1" ? "What’s next?" : null, state: "idle" }
+          : client,
       ),
     };
   return {
