@@ -22,7 +22,7 @@ function slowToOpen() {
         worker.onmessage?.({ data: { ...reply, request: request.request } } as MessageEvent);
       if (request.type === "open") {
         open = () => {
-          time = 0;
+          time = request.at ?? 0;
           answer({
             type: "opened",
             start: "",
@@ -55,4 +55,19 @@ test("catches up with a playhead that moved while the script was opening", async
   letOpen();
   expect(await opened).toBeNull();
   expect(comparisonRun.live.getState().time).toBe(9_000_000);
+});
+
+test("opens at the playhead, without showing the run's beginning first", async () => {
+  const { worker, letOpen } = slowToOpen();
+  const comparisonRun = new ComparisonRun(
+    worker,
+    () => 0,
+    (why) => expect.unreachable(why),
+  );
+  const times = new Set<number>();
+  comparisonRun.live.subscribe(({ time }) => times.add(time));
+  const opened = comparisonRun.open("scenario cap\n", {}, 3_000_000);
+  letOpen();
+  await opened;
+  expect([...times]).toEqual([3_000_000]);
 });

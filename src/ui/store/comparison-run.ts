@@ -53,7 +53,12 @@ export class ComparisonRun {
   async open(script: string, changes: ScriptChanges | null, at: number): Promise<string | null> {
     this.#clock = at;
     this.#isCounterpart = changes?.counterpart === true;
-    const reply = await this.#port.request({ type: "open", script, ...(changes && { changes }) });
+    const reply = await this.#port.request({
+      type: "open",
+      script,
+      at,
+      ...(changes && { changes }),
+    });
     if (reply.type !== "opened") return getRejection(reply)?.why ?? "the run failed to open";
     // The lab's playhead may have moved while the script was opening.
     await this.follow(this.#clock);

@@ -108,7 +108,7 @@ class FakeWorker implements WorkerLike {
     if (request.type === "open") {
       if (request.changes?.parameters) this.changed.push(request.changes.parameters);
       this.#script = request.script;
-      this.#time = 0;
+      this.#time = request.at ?? 0;
     }
     const frame = { time: this.#time, nodes: [], packets: [], landed: [], undo: {} };
     const scenario = /scenario (\S+)/.exec(this.#script)?.[1];
@@ -261,6 +261,17 @@ test("a dragged slider simulates its first value immediately, and then only its 
   const player = getLessonPlayer(worker.lab);
   await Promise.all(["1s", "2s", "3s"].map((value) => player.toy.setSlider("delay", value)));
   expect(worker.changed).toEqual([{ delay: "1s" }, { delay: "3s" }]);
+  player.leave();
+});
+
+test("moving a slider goes from one ending to the next, without showing the run's beginning", async () => {
+  await enter("3.1");
+  const player = getLessonPlayer(worker.lab);
+  const times = new Set<number>();
+  const stopWatching = worker.lab.live.subscribe(({ time }) => times.add(time));
+  await player.toy.setSlider("delay", "2s");
+  stopWatching();
+  expect([...times]).toEqual([2 * S]);
   player.leave();
 });
 

@@ -73,7 +73,8 @@ export class ToyPlayer {
     while (values !== this.session.state.getState().toy!.values) {
       values = this.session.state.getState().toy!.values;
       const [rejection, failure] = await Promise.all([
-        lab.loader.open({ script, quiet: true, changes: changesFor("bottom") }),
+        // Without `at`, the picture would flash the run's beginning each time that the slider moves.
+        lab.loader.open({ script, at: time, quiet: true, changes: changesFor("bottom") }),
         beside &&
           this.session.state.getState().second?.run.open(beside.script, changesFor("top"), time),
       ]);
