@@ -12,6 +12,12 @@ const SLOWER = 0.5;
 /** How a beat is reached: by playing its motion, by playing it at half speed, or by jumping to its end. */
 export type Approach = "play" | "slower" | "end";
 
+/** Returns when a part ends, in simulated µs, if that is known before its run has been simulated. */
+function fixedEndOf(part: LessonScene["parts"][number]): number | undefined {
+  const move = part.type === "beat" ? part.moves.at(-1) : undefined;
+  return move && "to" in move && "at" in move.to ? move.to.at : undefined;
+}
+
 export class BeatPlayer {
   constructor(
     private readonly session: LessonSession,
@@ -42,10 +48,10 @@ export class BeatPlayer {
   /** Shows the scene's part at `index`. Resolves when its motion has ended or the learner has moved on. */
   async play(scene: LessonScene, index: number, how: Approach): Promise<void> {
     const isCurrent = this.session.watch();
-    const run = await this.runs.open(scene, index);
+    const part = scene.parts[index]!;
+    const run = await this.runs.open(scene, index, how === "end" ? fixedEndOf(part) : undefined);
     if (run === null || !isCurrent()) return;
     const { stops, segment } = run;
-    const part = scene.parts[index]!;
     const offset = index - segment.first;
     const before = stops.slice(0, offset).flat().at(-1) ?? segment.opens;
     const own = stops[offset]!;

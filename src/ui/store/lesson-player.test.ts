@@ -275,6 +275,17 @@ test("moving a slider goes from one ending to the next, without showing the run'
   player.leave();
 });
 
+test("jumping to the end of a step with another run doesn't show that run's beginning", async () => {
+  await enter("2.1");
+  const player = getLessonPlayer(worker.lab);
+  const times = new Set<number>();
+  const stopWatching = worker.lab.live.subscribe(({ time }) => times.add(time));
+  await player.back();
+  stopWatching();
+  expect([...times]).toEqual([4 * S]);
+  player.leave();
+});
+
 test.each(["a link", "its button"])(
   "a slider that is still being dragged doesn't cancel an exercise that %s opens",
   async (way) => {

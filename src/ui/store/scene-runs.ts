@@ -51,8 +51,10 @@ export class SceneRuns {
   /**
    * Opens the simulation run for the scene's step at index `part`, and computes the times at which playback pauses.
    * Reuses the open run if the user hasn't changed it.
+   *
+   * @param at The first moment that a newly opened run shows, in simulated µs. By default, it's the scene's beginning.
    */
-  async open(scene: LessonScene, part: number): Promise<OpenRun | null> {
+  async open(scene: LessonScene, part: number, at?: number): Promise<OpenRun | null> {
     const { lab } = this.session;
     const segment = splitIntoSegments(scene).findLast(({ first }) => first <= part)!;
     const open = this.#open;
@@ -70,7 +72,7 @@ export class SceneRuns {
     }
     const rejection = await repeatReporting(
       lab.page,
-      () => lab.loader.open({ script: segment.script, at: segment.opens, quiet: true }),
+      () => lab.loader.open({ script: segment.script, at: at ?? segment.opens, quiet: true }),
       isCurrent,
     );
     // Give up if the learner navigated while the run was loading, because the run may be incomplete.
