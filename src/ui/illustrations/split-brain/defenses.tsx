@@ -35,7 +35,7 @@ function Vote() {
           x={16 + 66 * i}
           y={6}
           width={48}
-          role={id === "B" ? "primary" : "standby"}
+          status={id === "B" ? "primary" : "standby"}
           emblem="raised-hand"
         />
       ))}
@@ -56,7 +56,7 @@ function Expiry() {
 function Unplugging() {
   return (
     <>
-      <MiniServer name="A" x={-82} y={6} width={48} role="down" emblem="snowflake" />
+      <MiniServer name="A" x={-82} y={6} width={48} status="down" emblem="snowflake" />
       <path d="M-4 12 C30 12 20 40 70 22" strokeWidth={3} style={{ fill: "none", stroke: EDGE }} />
       <At x={-20} y={12} rotate={-90}>
         <Emblem name="electric-plug" size={38} />

@@ -74,7 +74,7 @@ function Picture({ width, height }: PictureProps<object>) {
           x={xOf(i + 0.5)}
           y={0.48 * height}
           width={0.72 * pitch}
-          role={winners.includes(i) ? "primary" : "standby"}
+          status={winners.includes(i) ? "primary" : "standby"}
           emblem="raised-hand"
         />
       ))}

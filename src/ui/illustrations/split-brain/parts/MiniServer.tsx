@@ -5,15 +5,16 @@ interface MiniServerProps {
   readonly x: number;
   readonly y: number;
   readonly width: number;
-  readonly role?: "primary" | "standby" | "down";
+  readonly status?: "primary" | "standby" | "down";
   /** A small picture in the place of the server's status. */
   readonly emblem?: string;
 }
 
 /** Draws a server for a sketch. It looks like the ones in the runs, but it fits in less space. */
-export function MiniServer({ name, x, y, width, role = "standby", emblem }: MiniServerProps) {
+export function MiniServer({ name, x, y, width, status = "standby", emblem }: MiniServerProps) {
   const half = width / 2;
-  const paint = role === "down" ? tint("gray") : tint(role === "primary" ? "orange" : "blue", 0.45);
+  const paint =
+    status === "down" ? tint("gray") : tint(status === "primary" ? "orange" : "blue", 0.45);
   return (
     <At x={x} y={y}>
       <g strokeWidth={2} style={{ stroke: EDGE, fill: paint }}>
@@ -33,7 +34,7 @@ export function MiniServer({ name, x, y, width, role = "standby", emblem }: Mini
       </g>
       <Text y={-half / 2} text={name} size={Math.max(14, 0.7 * half)} />
       {emblem && <Emblem name={emblem} y={half / 2} size={0.82 * half} />}
-      {role === "primary" && <Crown y={-1.26 * half} size={half} />}
+      {status === "primary" && <Crown y={-1.26 * half} size={half} />}
     </At>
   );
 }
