@@ -102,7 +102,8 @@ export function Boards({ scene }: SceneProps) {
         <Mark
           kind="check"
           x={board / 2 - (isLarge ? 2 : 8)}
-          y={Math.max(-4, (isLarge ? 17 : 13) - row.top)}
+          // A short picture has no room above the board, where the mark would cover its name.
+          y={hasStaff ? -4 : row.height - 13}
           size={isLarge ? 30 : 22}
         />
       )}
