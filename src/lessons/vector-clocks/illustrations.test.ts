@@ -78,3 +78,16 @@ test("the merged list’s version follows from two receives and a send", () => {
   expect(at(1.55)).toMatchObject({ facts: { merge: null } });
   expect(at(1.8)).toMatchObject({ facts: { merge } });
 });
+
+test.each([
+  ["7-it-forgets.txt", 0, 1],
+  ["7-it-remembers.txt", 2, 3],
+])("in %s, Quinn’s clock is shown at each send and at the restart", (run, restarted, next) => {
+  const milestones = [
+    { to: "p", vector: { q: 1 } },
+    { to: "r", vector: { q: 2 } },
+    { to: null, vector: { q: restarted } },
+    { to: "p", vector: { q: next }, items: ["milk", "eggs"] },
+  ];
+  expect(figureOf(play(scenario, run, 1.75), "restart")).toMatchObject({ facts: { milestones } });
+});

@@ -89,6 +89,7 @@ export const scenario = lesson({
     "Same: ignore": "Same: toss it",
     "To spot old news, count the events that you know about":
       "One block for each thing that you know about",
+    "Quinn’s clock, before and after a crash": "Quinn’s numbers, before and after his nap",
     message: "card",
     Message: "Card",
     "merge on receive": "copy bigger numbers",

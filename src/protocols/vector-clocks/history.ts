@@ -36,6 +36,7 @@ export interface History extends Omit<Events, "delivered"> {
   readonly topic:
     | "clocks"
     | "merge"
+    | "versions"
     | "compare"
     | "past"
     | "excuse"
@@ -97,6 +98,7 @@ const PAST = "A vector counts its causal history";
 
 export const historyPictures = [
   history("three-clocks", MERGE, 1.4, "clocks"),
+  history("sent-lists", "Every list gets stamped as it leaves", 1.4, "versions"),
   history("merge", MERGE, 1.4, "merge"),
   history("long-merge", MERGE, 3.25, "merge"),
   history("compare", COMPARE, 1.7, "compare"),

@@ -46,6 +46,11 @@ export interface Race {
   readonly delay: Micros;
 }
 
+/** A send or a restart, with the clock right after it. A restart has no recipient and no items. */
+export interface Milestone extends Version {
+  readonly to: NodeId | null;
+}
+
 export interface Store {
   /** The shopper comes first. */
   readonly roommates: readonly Roommate[];
@@ -60,10 +65,12 @@ export interface Store {
   readonly texts: Race["texts"];
   /** If this is set, timelines take the place of the homes. */
   readonly race: Race | null;
+  /** The first events of the person whose clock the picture follows through a crash. */
+  readonly milestones: readonly Milestone[];
 }
 
 const [SHOPPER, WATCHED] = ["p", "q"];
-const [ROOMMATES, MAX_TEXTS] = [3, 3];
+const [ROOMMATES, MAX_TEXTS, MAX_MILESTONES] = [3, 3, 4];
 const processes = nodeSelectors<Process, Partial<ProcessDisk>>("process");
 
 /** Pairs an arriving list with the stored one that decides its fate: one that covers it, or else a concurrent one. */
@@ -82,6 +89,7 @@ interface Memory {
   readonly latest: Choice | null;
   readonly restarted: readonly NodeId[];
   readonly texts: Race["texts"];
+  readonly milestones: readonly Milestone[];
 }
 
 /** Adds the messages in flight on links that haven't carried one before. */
@@ -96,11 +104,22 @@ function withNewTexts(texts: Race["texts"], { nodes, packets }: World): Race["te
   return [...texts, ...added];
 }
 
-const pictureOf = (view: "store" | "race" | "restart") =>
+/** Returns the watched person's latest send, or else their restart. */
+function milestoneOf({ nodes, packets }: World, isSend: boolean): Milestone[] {
+  const index = nodes.findIndex(({ spec }) => spec.id === WATCHED);
+  const vector = processes.getContext(nodes[index]!)?.vector;
+  if (!vector) return [];
+  const packet = isSend ? [...packets.values()].findLast(({ from }) => from === index) : undefined;
+  if (!packet) return isSend ? [] : [{ to: null, items: [], vector }];
+  const { items = [] } = packet.message as Letter;
+  return [{ to: nodes[packet.to]!.spec.id, items, vector }];
+}
+
+const pictureOf = (view: string, title: string) =>
   defineChecks<typeof logEvents>().defineMetric<Memory>({
     id: view,
     current: true,
-    start: () => ({ latest: null, restarted: [], texts: [] }),
+    start: () => ({ latest: null, restarted: [], texts: [], milestones: [] }),
     on: {
       log: {
         woke: (memory, _, { node }) => ({
@@ -112,8 +131,14 @@ const pictureOf = (view: "store" | "race" | "restart") =>
     // Every step returns a new object, because the picture also depends on the nodes and the messages.
     step(before, step, world) {
       const memory = { ...before, texts: withNewTexts(before.texts, world) };
+      const isSend = step.events.some(({ type }) => type === "send");
+      const isRestart = step.events.some(({ type }) => type === "restart");
+      if (view === "restart" && step.node?.spec.id === WATCHED && (isSend || isRestart)) {
+        const milestones = [...memory.milestones, ...milestoneOf(world, isSend)];
+        return { ...memory, milestones: milestones.slice(0, MAX_MILESTONES) };
+      }
       if (step.node?.spec.id !== SHOPPER) return memory;
-      if (step.events.some(({ type }) => type === "send")) return { ...memory, latest: null };
+      if (isSend) return { ...memory, latest: null };
       const letter = step.events.find((one) => one.type === "deliver")?.data.message;
       if (!letter) return memory;
       return {
@@ -122,7 +147,10 @@ const pictureOf = (view: "store" | "race" | "restart") =>
       };
     },
     read: () => [],
-    figure({ latest, restarted, texts }, { nodes, packets, settings }): Illustration<Store> | null {
+    figure(
+      { latest, restarted, texts, milestones },
+      { nodes, packets, settings },
+    ): Illustration<Store> | null {
       if (nodes.length !== ROOMMATES) return null;
       const roommates = nodes.map((node): Roommate => {
         const { id } = node.spec;
@@ -152,7 +180,7 @@ const pictureOf = (view: "store" | "race" | "restart") =>
       return {
         type: "illustration",
         name: "vector-clocks/store",
-        title: "Three friends keep copies of one shopping list",
+        title,
         facts: {
           roommates,
           hasVersions: policyOf(settings) === "vectors",
@@ -161,10 +189,17 @@ const pictureOf = (view: "store" | "race" | "restart") =>
           latest,
           merge: isMerge ? recent : null,
           texts,
+          milestones,
           race: view === "race" ? { texts, delay: numberOf(settings.parameters["delay"]) } : null,
         },
       };
     },
   });
 
-export const storePictures = [pictureOf("store"), pictureOf("race"), pictureOf("restart")];
+export const storePictures = [
+  pictureOf("store", "Three friends keep copies of one shopping list"),
+  pictureOf("which-list", "Which list should p keep?"),
+  pictureOf("merged-list", "Two lists become one"),
+  pictureOf("race", "Does r hear about the milk before she writes?"),
+  pictureOf("restart", "Quinn’s clock, before and after a crash"),
+];

@@ -122,6 +122,31 @@ function Past({ focus, ...props }: Props & { readonly focus: Moment }) {
   );
 }
 
+/** Shades each timeline from its first event that knows about the run's first event. */
+function Future(props: Props) {
+  const { moments, people } = props.facts;
+  const { track, cell, pointOf, isLarge } = placesOf(props);
+  return people.map((id, row) => {
+    const first = moments.findIndex(
+      ({ node, vector }) => node === id && !hasNews(moments[0]!.vector, vector),
+    );
+    if (first < 0) return null;
+    const x = pointOf(first)[0] - 1.5 * cell - (isLarge ? 14 : 5);
+    return (
+      <At key={id} x={x} y={row * track}>
+        <rect width={props.width - x} height={track} style={{ fill: SCENERY.sun, opacity: 0.4 }} />
+        <Text
+          x={12}
+          y={isLarge ? 24 : 16}
+          anchor="start"
+          text="Knows about a"
+          size={isLarge ? 18 : 13}
+        />
+      </At>
+    );
+  });
+}
+
 /** Draws a message's arrow, with an envelope at its tip while it's in flight. */
 function Message({ flight, ...props }: Props & { readonly flight: Flight }) {
   const { moments } = props.facts;
@@ -187,7 +212,6 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
       past: [focusOf(facts)],
       excuse: [excuseOf(facts).heard],
       lamport: trioOf(facts),
-      answers: moments.filter(({ vector }) => !hasNews(moments[0]!.vector, vector)),
     }[topic as string] ?? [];
   const isAside =
     (topic === "compare" || topic === "lamport") &&
@@ -234,10 +258,28 @@ function Event({ index, ...props }: Props & { readonly index: number }) {
           }
         >
           <Explained as="Lamport timestamp: what a single counter would give this event">
-            <circle r={isLarge ? 13 : 10} style={{ fill: tint("gray"), stroke: EDGE }} />
-            <Text text={String(countersOf(facts)[index])} size={isLarge ? 17 : 13} />
+            <circle
+              r={isLarge ? 13 : 10}
+              style={{ fill: isAside ? tint("gray") : shade("gray") }}
+            />
+            <Text
+              text={String(countersOf(facts)[index])}
+              size={isLarge ? 18 : 13}
+              fill={isAside ? shade("gray") : SURFACE}
+            />
           </Explained>
         </At>
+      )}
+      {topic === "answers" && (
+        <rect
+          x={0.5 * cell}
+          y={-0.58 * cell - 2}
+          width={cell + 3}
+          height={1.16 * cell + 4}
+          rx={5}
+          strokeWidth={0.17 * cell}
+          style={{ fill: "none", stroke: "var(--star)" }}
+        />
       )}
       {topic === "answers" && (
         <Explained
@@ -283,6 +325,7 @@ function Picture(props: Props) {
         />
       ))}
       {focus && <Past focus={focus} {...props} />}
+      {facts.topic === "answers" && <Future {...props} />}
       {facts.people.map((id) => (
         <Track key={id} id={id} {...props} />
       ))}

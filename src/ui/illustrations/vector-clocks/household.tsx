@@ -1,4 +1,4 @@
-/** Six roommates with their clocks, under a close-up of a message whose timestamp has an entry for each of them. */
+/** Six roommates stand under a close-up of a message whose timestamp has an entry for each of them. */
 import type { Household } from "../../../protocols/vector-clocks/household.ts";
 import {
   Arrow,
@@ -18,9 +18,9 @@ import { formatVector, hueFor, Stamp } from "./parts/Vectors.tsx";
 
 type Props = PictureProps<Household>;
 
-/** Where the floor is, a person's size, and the sizes of an entry in a clock and in the close-up. */
-const WIDE = { floor: 370, size: 84, cell: 18, entry: 56 };
-const NARROW = { floor: 280, size: 48, cell: 0, entry: 40 };
+/** Where the floor is, a person's size, and the size of an entry in the close-up. */
+const WIDE = { floor: 408, size: 100, entry: 66 };
+const NARROW = { floor: 280, size: 48, entry: 40 };
 
 const layoutOf = ({ width }: Props) => (width > 500 ? WIDE : NARROW);
 
@@ -70,20 +70,15 @@ function Message(props: Props) {
 
 function Picture(props: Props) {
   const { facts, width, height } = props;
-  const { floor, size, cell } = layoutOf(props);
+  const { floor, size } = layoutOf(props);
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
       <Scenery y={floor} width={width} height={height - floor} fill={SCENERY.sand} />
-      {facts.people.map(({ id, clock }, i) => (
+      {facts.people.map(({ id }, i) => (
         <At key={id} x={xOf(props, id)} y={floor}>
           <Person id={id} look={i} y={-size / 2} size={size} shirt={hueFor(id)} mood="neutral" />
           <Chip y={16} text={id} hue={hueFor(id)} look="solid" size={13} />
-          {cell > 0 && (
-            <At y={50}>
-              <Stamp vector={clock} cell={cell} />
-            </At>
-          )}
         </At>
       ))}
       <Message {...props} />

@@ -11,7 +11,6 @@ import {
   Emblem,
   Explained,
   Link,
-  Panel,
   SCENERY,
   Scenery,
   SURFACE,
@@ -30,6 +29,7 @@ import { Merge } from "./parts/Merge.tsx";
 import { CHOICES, Places, useIsSorting } from "./parts/Places.tsx";
 import { Race } from "./parts/Race.tsx";
 import { dishOf, Remark } from "./parts/Remark.tsx";
+import { Restart } from "./parts/Restart.tsx";
 import {
   hasEverything,
   hasOldList,
@@ -61,6 +61,14 @@ function Home({ side, ...props }: Props & { readonly side: 1 | 2 }) {
         rx={10}
         strokeWidth={2}
         style={{ fill: tint(who.isDown ? "gray" : hueFor(who.id), 0.13), stroke: EDGE }}
+      />
+      <rect
+        x={Math.min(xOf(-12), xOf(home - 1))}
+        y={0.88 * ceiling}
+        width={home + 11}
+        height={0.12 * ceiling - 1}
+        rx={6}
+        style={{ fill: SCENERY.wood }}
       />
       <At x={xOf(isLarge ? 58 : 32)} y={size / 2 + (isLarge ? 20 : 10)}>
         <Someone who={who} {...props} />
@@ -104,10 +112,10 @@ function Shop(props: Props) {
   // The exercise starts with everything but the eggs, which is nothing to celebrate yet.
   const isUnfinished = isExercise && !who.versions.some(({ items }) => items.includes("eggs"));
   const hasUnwantedConflict =
-    hasOldList(who) || ((isExercise || isChallenge) && who.versions.length > 1);
+    hasOldList(who) ||
+    ((isExercise || isChallenge || facts.race !== null) && who.versions.length > 1);
   const stripe = width / STRIPES;
-  // A strip has no homes, so the friend who crashes appears in place of the shelves.
-  const watched = isStrip && facts.roommates.find(({ isWatched }) => isWatched);
+  // A strip has no homes, so the friend who loses an item appears in place of the shelves.
   const robbed = isStrip && facts.roommates.find((one) => dishOf(one, props));
   return (
     <>
@@ -185,19 +193,6 @@ function Shop(props: Props) {
           </>
         ) : facts.merge && facts.hasVersions && deciding === null ? (
           <Merge events={facts.merge} width={width - panel - 4} height={height - 24} />
-        ) : watched ? (
-          <>
-            <Panel
-              x={0}
-              y={0}
-              width={width - panel - 4}
-              height={height - 24}
-              hue={watched.isDown ? "gray" : hueFor(watched.id)}
-            />
-            <At x={(width - panel) / 2 - 2} y={height / 2 - 32}>
-              <Someone who={watched} {...props} />
-            </At>
-          </>
         ) : (
           <Shelves width={width - panel - 10} height={height - 30} />
         )}
@@ -328,6 +323,18 @@ function Picture(all: Props) {
   const props = { ...all, facts: shown, messages: visibleOf(all, isRolePlay) };
   const { facts, width, height } = props;
   const { top, isStrip, isLarge } = placesOf(props);
+  const watched = facts.roommates.find(({ isWatched }) => isWatched);
+  if (watched)
+    return (
+      <>
+        {!isStrip && (
+          <At y={top}>
+            <Shop {...props} />
+          </At>
+        )}
+        <Restart who={watched} {...props} />
+      </>
+    );
   if (isStrip) return <Shop {...props} />;
   if (facts.race)
     return (

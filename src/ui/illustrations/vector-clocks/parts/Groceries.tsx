@@ -62,7 +62,16 @@ export function List({ version: { items, vector }, hasStamp, isLarge, isSealed }
           <Items items={items} size={isLarge ? 36 : 26} width={2 * x - 8} />
         )}
       </At>
-      {isLarge && <Text y={drop + 5} text={items.join(", ")} max={100} size={14} />}
+      {items.length === 0 && (
+        <path
+          d={[-0.3, 0.1, 0.5].map((line) => `M${10 - x} ${line * y} H${x - 10}`).join(" ")}
+          strokeWidth={2}
+          style={{ stroke: SCENERY.metal }}
+        />
+      )}
+      {isLarge && items.length > 0 && (
+        <Text y={drop + 5} text={items.join(", ")} max={100} size={14} />
+      )}
       {hasStamp && (
         <At y={isLarge ? 37 : 14}>
           <Explained

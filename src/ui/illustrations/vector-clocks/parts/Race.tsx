@@ -3,6 +3,7 @@ import type { Race as Facts } from "../../../../protocols/vector-clocks/store.ts
 import {
   Arrow,
   At,
+  Chip,
   color,
   Handle,
   SCENERY,
@@ -12,7 +13,7 @@ import {
   tint,
   type Point,
 } from "../../kit/index.ts";
-import { Items, List } from "./Groceries.tsx";
+import { Items } from "./Groceries.tsx";
 import { Someone } from "./Roommates.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 import { hueFor } from "./Vectors.tsx";
@@ -24,7 +25,7 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
   const { facts, width, time } = props;
   const { top, isLarge } = placesOf(props);
   const [shopper, first, second] = facts.roommates.map(({ id }) => id) as [string, string, string];
-  const [left, right, size] = isLarge ? [128, width - 130, 15] : [72, width - 76, 13];
+  const [left, right, size] = isLarge ? [140, width - 24, 17] : [78, width - 10, 13];
   const rows = { [first]: 0.23 * top, [second]: 0.66 * top, [shopper]: top };
   const start = texts[0]?.sent ?? time;
   const placeOf = (id: string, elapsed: number): Point => [
@@ -32,6 +33,8 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
     rows[id]!,
   ];
   const written = texts.filter(({ to }) => to === shopper);
+  const reply = written.find(({ from }) => from === second);
+  const hasHeard = reply !== undefined && reply.vector[first]! > 0;
   return (
     <>
       <Scenery width={width} height={top} fill={SCENERY.wall} />
@@ -47,7 +50,7 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
           </At>
         </At>
       ))}
-      <Text x={(left + right) / 2} y={rows[first]! - size} text="time →" size={size} hue="gray" />
+      <Text x={right} anchor="end" y={rows[first]! - size} text="time →" size={size} hue="gray" />
       <Arrow from={placeOf(first, 0)} to={placeOf(second, delay)} gap={11} width={1.5} isDashed />
       {texts.map(({ from, to, sent, arrives }) => (
         <Arrow
@@ -64,25 +67,24 @@ export function Race({ race: { texts, delay }, ...props }: Props & { readonly ra
         const [x, y] = placeOf(text.from, text.sent - start);
         const hue = hueFor(text.from);
         return (
-          <g key={text.from}>
-            <At x={x} y={y}>
-              <circle r={size + 3} strokeWidth={3} style={{ fill: SURFACE, stroke: color(hue) }} />
-              <Items items={text.items.slice(-1)} size={1.6 * size} width={1.6 * size} />
-            </At>
-            <Text
-              x={right}
-              y={y - size}
-              anchor="end"
-              text={`for ${shopper}:`}
-              size={size}
-              hue={hue}
-            />
-            <At x={(right + width) / 2} y={y}>
-              <List version={text} hasStamp isLarge={isLarge} />
-            </At>
-          </g>
+          <At key={text.from} x={x} y={y}>
+            <circle r={size + 3} strokeWidth={3} style={{ fill: SURFACE, stroke: color(hue) }} />
+            <Items items={text.items.slice(-1)} size={1.6 * size} width={1.6 * size} />
+          </At>
         );
       })}
+      {reply && (
+        <Chip
+          x={right}
+          y={(rows[first]! + rows[second]!) / 2}
+          anchor="end"
+          text={
+            hasHeard ? `${second} sees “milk,”\nthen writes` : `${second} writes,\nthen sees “milk”`
+          }
+          hue={hasHeard ? "good" : "bad"}
+          size={isLarge ? 20 : 13}
+        />
+      )}
       <Handle setting="set delay" at={(value) => placeOf(second, value)} isBare />
     </>
   );

@@ -1,6 +1,6 @@
-/** What a friend at home has to say about a crash, a missing item, or an item to add. */
+/** What a friend at home has to say about a missing item or an item to add. */
 import type { Roommate } from "../../../../protocols/vector-clocks/store.ts";
-import { Bubble, useEnvironment } from "../../kit/index.ts";
+import { Bubble } from "../../kit/index.ts";
 import { lacksOf, useIsExercise } from "./Roommates.tsx";
 import { placesOf, type Props } from "./store-layout.ts";
 
@@ -20,7 +20,6 @@ export const dishOf = ({ id }: Roommate, props: Props): string | undefined =>
 
 /** Draws a bubble under the friend who is on the origin. */
 export function Remark({ who, ...props }: Props & { readonly who: Roommate }) {
-  const { isForChild } = useEnvironment();
   const { size, isLarge } = placesOf(props);
   const dish = dishOf(who, props);
   // The exercise is about the eggs that Quinn hasn't written down yet.
@@ -32,13 +31,12 @@ export function Remark({ who, ...props }: Props & { readonly who: Roommate }) {
   const isSending = props.messages.some(
     ({ from, fate, progress }) => from === who.id && fate === "flying" && progress < 0.6,
   );
-  if (who.isDown || isSending || (!dish && !who.hasRestarted && !wantsEggs)) return null;
-  const excuse = isForChild ? "I took\na nap" : "I just\ncrashed";
-  const news = wantsEggs ? (isLarge ? "I want eggs!" : "I want\neggs!") : excuse;
+  if (who.isDown || isSending || (!dish && !wantsEggs)) return null;
+  const news = isLarge ? "I want eggs!" : "I want\neggs!";
   return (
     <Bubble
       x={isLarge ? 0 : 2}
-      y={size / 2 + (who.hasRestarted ? 42 : 17)}
+      y={size / 2 + 17}
       side="below"
       text={dish ? `My${isLarge ? " " : "\n"}${dish}!` : news}
       size={isLarge ? 15 : 13}

@@ -47,7 +47,7 @@ export function useIsExercise({ id }: Roommate): boolean {
   return Boolean(useEnvironment().actionOn({ type: "node", id }));
 }
 
-/** Draws a person with their name. Their clock appears only if it stamps a merge, or if a crash puts it at risk. */
+/** Draws a person with their name. Their clock appears only if it stamps a merge. */
 export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
   const { you, isForChild, isChallenge } = useEnvironment();
   const isExercise = useIsExercise(who);
@@ -60,10 +60,11 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
     (versions.length === 1 || (isStrip && versions.length > 1)) &&
     !hasRestarted &&
     lacksOf(props).length === 0;
-  // In the exercise and the final challenge, the goal is to avoid a conflict.
-  const isGoalMissed = isChallenge
-    ? roommates[0]!.versions.length > 1
-    : isExercise && roommates.some((one) => one.versions.length > 1);
+  // In the toy, the exercise, and the final challenge, the goal is to avoid a conflict.
+  const isGoalMissed =
+    isChallenge || props.facts.race
+      ? roommates[0]!.versions.length > 1
+      : isExercise && roommates.some((one) => one.versions.length > 1);
   const isUpset =
     lost.length > 0 ||
     lacksOf(props).some((item) => id === roommates[0]!.id || itemsOf(who).includes(item));
@@ -103,21 +104,12 @@ export function Someone({ who, ...props }: Props & { readonly who: Roommate }) {
         look="solid"
         size={13}
       />
-      {props.facts.hasVersions && clock && (isMerging || who.isWatched) && (
+      {props.facts.hasVersions && clock && isMerging && (
         <At x={isLarge ? 20 : 0} y={size / 2 + 30}>
           <Explained as="Clock: this person’s own vector, which ticks at each of their events">
-            {isLarge && (
-              <Text
-                x={-30}
-                anchor="end"
-                text={isReset ? "reset!" : isForChild ? "now" : "clock"}
-                hue={isReset ? "bad" : undefined}
-                size={13}
-              />
-            )}
+            {isLarge && <Text x={-30} anchor="end" text={isForChild ? "now" : "clock"} size={13} />}
             <Stamp vector={clock} cell={17} />
           </Explained>
-          {isReset && !isLarge && <Mark kind="alert" x={33} size={15} />}
         </At>
       )}
     </>
@@ -131,15 +123,16 @@ export function Lists({
   ...props
 }: Props & { readonly who: Roommate; readonly hasRoom: boolean }) {
   const { isLarge, isStrip } = placesOf(props);
-  const { latest, texts, roommates } = props.facts;
-  // A strip has no homes, so each list shows its writer, unless the strip already follows one friend.
-  const hasWriters = isStrip && !roommates.some(({ isWatched }) => isWatched);
+  const { isChallenge } = useEnvironment();
+  const { latest, texts } = props.facts;
   // The list that just arrived goes last, as it does in the comparison.
   const rankOf = ({ vector }: Roommate["versions"][number]) =>
     latest && signOf(vector, latest.arriving.vector) === "=" ? 1 : 0;
   const versions = who.versions.slice(-2).toSorted((a, b) => rankOf(a) - rankOf(b));
   if (props.deciding !== null && props.deciding !== who.id)
     return <Mark kind="unknown" size={30} />;
+  if (versions.length === 0 && !isChallenge)
+    return <List version={{ items: [], vector: {} }} hasStamp={false} isLarge={isLarge} />;
   return versions.map((version, i) => {
     const shift = 2 * i + 1 - versions.length;
     const writer = texts.find(({ vector }) => signOf(vector, version.vector) === "=")?.from;
@@ -150,7 +143,8 @@ export function Lists({
           hasStamp={props.facts.hasVersions}
           isLarge={isLarge && (hasRoom || versions.length === 1)}
         />
-        {hasWriters && writer && (
+        {/* A strip has no homes, so each list shows its writer. */}
+        {isStrip && writer && (
           <Head
             id={writer}
             mood="happy"

@@ -12,6 +12,7 @@ import {
   type PictureProps,
 } from "../../kit/index.ts";
 import { excuseOf } from "./excuse.ts";
+import { SentLists } from "./SentLists.tsx";
 import { blockFor, hasNews, hueFor, signOf, Stamp, Towers } from "./Vectors.tsx";
 
 /** The origin is the middle of the table's top. `room` is the height that a tower can have. */
@@ -277,6 +278,7 @@ function Rivals({ facts, width }: Props) {
         <Chip
           y={-0.6 * line}
           text={`Lamport: ${inequalityOf(counterOf(one), counterOf(middle))}`}
+          look="solid"
           size={size}
         />
         <At x={-2.3 * cell} y={0.5 * line}>
@@ -366,6 +368,7 @@ export function Workbench(props: Props) {
   const { topic } = props.facts;
   if (topic === "clocks") return <Clocks {...props} />;
   if (topic === "merge") return <Merge {...props} />;
+  if (topic === "versions") return <SentLists {...props} />;
   if (topic === "excuse") return <Excuse {...props} />;
   if (topic === "lamport") return <Rivals {...props} />;
   return topic === "compare" ? <Compare {...props} /> : <Count {...props} />;
