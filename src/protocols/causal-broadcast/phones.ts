@@ -175,7 +175,7 @@ export const phones = figureMetric("phones", (world) =>
 /** Shows the phones, and who gets each member's next vector. */
 export const reports = figureMetric("reports", (world) =>
   world.nodes.length === MEMBERS
-    ? pictureOf("Who reports to whom?", {
+    ? pictureOf("Who will each friend ask?", {
         ...factsOf(world),
         reports: world.nodes.flatMap((node) => {
           const member = members.getContext(node);

@@ -126,14 +126,11 @@ function Undecided({ facts, messages, width, height }: PictureProps<Concerts>) {
   );
 }
 
-/** A wide strip draws the race this much larger. */
-const ZOOM = 1.3;
-
 function Picture(props: PictureProps<Concerts>) {
   const { facts, width, height } = props;
   const [isStrip, isWide] = [height < 250, width > 500];
   // In a strip, the race goes to the left of the halls if there's room, and otherwise above them.
-  const left = isStrip && isWide ? ZOOM * RACE.width + 6 : 0;
+  const left = isStrip && isWide ? RACE.width + 6 : 0;
   const top = isStrip && !isWide ? RACE.height : 0;
   const isUndecided = !isStrip && facts.phones.at(-1)!.ticket === null;
   const hall = (width - left) / DAYS.length;
@@ -152,12 +149,7 @@ function Picture(props: PictureProps<Concerts>) {
         </At>
       ))}
       {isUndecided && <Undecided {...props} />}
-
-      {isStrip && (
-        <At y={isWide ? (height - ZOOM * RACE.height) / 2 : 0} scale={isWide ? ZOOM : 1}>
-          <Race {...props} />
-        </At>
-      )}
+      {isStrip && <Race {...props} />}
     </>
   );
 }

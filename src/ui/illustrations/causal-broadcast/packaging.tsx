@@ -4,6 +4,7 @@ import {
   Bubble,
   color,
   ExampleTag,
+  Head,
   Person,
   SCENERY,
   Scenery,
@@ -14,10 +15,15 @@ import {
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { useNamedDial } from "../kit/use-dial.ts";
-import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
+import { Balloon, hueFor } from "./parts/Messages.tsx";
 
 const SIZES = [3, 10, 30, 100, 300, 1000];
-const HUES = ["ann", "bob", "cat"].map(hueFor);
+const FRIENDS = ["ann", "bob", "cat"];
+const HUES = FRIENDS.map(hueFor);
+/** A group up to this size has room for each member's face. */
+const MAX_FACES = 30;
+/** A row with faces is this many cells high. */
+const FACE_ROW = 1.7;
 
 const format = (count: number): string => count.toLocaleString("en-US");
 
@@ -38,16 +44,39 @@ function Entries({ count, columns, cell }: Readonly<Record<"count" | "columns" |
   ));
 }
 
+/** Draws each member's face above their entry. Only Ann and Bob have written so far. */
+function Members({ count, columns, cell }: Parameters<typeof Entries>[0]) {
+  return Array.from({ length: count }, (_, i) => (
+    <At
+      key={i}
+      x={((i % columns) - (columns - 1) / 2) * cell}
+      y={Math.floor(i / columns) * FACE_ROW * cell}
+    >
+      <Head id={FRIENDS[i] ?? ""} look={i} mood="neutral" y={0.45 * cell} size={0.7 * cell} />
+      <rect
+        x={-0.43 * cell}
+        y={0.92 * cell}
+        width={0.86 * cell}
+        height={0.7 * cell}
+        rx={4}
+        style={{ fill: tint(HUES[i % HUES.length]!, 0.45) }}
+      />
+      <Text y={1.27 * cell} text={i < 2 ? "1" : "0"} size={Math.max(13, 0.5 * cell)} />
+    </At>
+  ));
+}
+
 function Picture({ width, height }: PictureProps<null>) {
   const dial = useNamedDial("Members", SIZES.map(format), 0);
   const step = dial.value;
   const count = SIZES[step]!;
   const [font, scale] = width > 500 ? [21, 1] : [13, 0.55];
-  const columns = [3, 10, 10, 20, 25, 40][step]!;
-  const cell = scale * [56, 30, 30, 20, 16, 10][step]!;
+  const columns = [3, 5, 10, 14, 23, 40][step]!;
+  const cell = scale * [72, 50, 36, 26, 17, 10][step]!;
+  const hasFaces = count <= MAX_FACES;
   const balloon = {
     width: columns * cell + 24 * scale,
-    height: Math.ceil(count / columns) * cell + 2.2 * font + 12,
+    height: Math.ceil(count / columns) * cell * (hasFaces ? FACE_ROW : 1) + 2.2 * font + 12,
   };
   const floor = 0.8 * height;
   const xOf = (stop: number) => width * (0.31 + 0.12 * stop);
@@ -81,10 +110,8 @@ function Picture({ width, height }: PictureProps<null>) {
         <Balloon {...balloon} hue={hueFor("bob")} side={-1} />
         <Text y={1.1 * font - balloon.height / 2} text="Buy now!" size={font} />
         <At y={2.2 * font - balloon.height / 2}>
-          {step === 0 ? (
-            <At y={cell / 2}>
-              <Stamp vector={{ ann: 1, bob: 1, cat: 0 }} cell={cell} />
-            </At>
+          {hasFaces ? (
+            <Members count={count} columns={columns} cell={cell} />
           ) : (
             <Entries count={count} columns={columns} cell={cell} />
           )}

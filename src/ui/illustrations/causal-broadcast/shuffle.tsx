@@ -6,7 +6,9 @@ import {
   Chip,
   EDGE,
   ExampleTag,
+  Explained,
   Head,
+  Mark,
   Panel,
   SCENERY,
   Scenery,
@@ -20,7 +22,7 @@ import { Grab } from "../kit/Grab.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
 import { Balloon, hueFor, Stamp } from "./parts/Messages.tsx";
-import { CHAT, check, GOALS, meetsGoal } from "./parts/orders.ts";
+import { CHAT, check, GOALS, isEarly, meetsGoal } from "./parts/orders.ts";
 
 function Picture({ width, height }: PictureProps<null>) {
   const [chat, setChat] = useState(CHAT.toReversed());
@@ -89,6 +91,13 @@ function Picture({ width, height }: PictureProps<null>) {
               <At x={font} y={0.8 * font}>
                 <Stamp vector={line.vector} cell={font + 4} />
               </At>
+              {isEarly(chat, line) && (
+                <At x={0.2 * width - font} y={0.8 * font}>
+                  <Explained as="Too early: shown before one of its causes">
+                    <Mark kind="alert" size={font + 4} />
+                  </Explained>
+                </At>
+              )}
             </At>
           </Grab>
           <Thumb

@@ -1,4 +1,4 @@
-/** The delivery rules as a checkpoint: each nonzero entry of a timestamp has a gate, and a message must pass them all. */
+/** The delivery rules as a checkpoint. Each held message goes down a road that has one gate for each rule. */
 import type { Check, Line, Phone } from "../../../../protocols/causal-broadcast/phones.ts";
 import {
   At,
@@ -6,129 +6,110 @@ import {
   color,
   EDGE,
   Explained,
-  Panel,
+  Mark,
   SCENERY,
   shade,
   SURFACE,
   Text,
+  tint,
 } from "../../kit/index.ts";
-import { Balloon, hueFor } from "./Messages.tsx";
+import { gatesPassedBy, othersIn, verdictsOn } from "./checkpoint.ts";
+import { Balloon, hueFor, Stamp } from "./Messages.tsx";
 
-/** Draws a barrier on a post, which swings up to let a message pass. */
-function Gate({ isShut }: { readonly isShut: boolean }) {
-  const hue = isShut ? "warning" : "good";
-  return (
-    <>
-      <rect
-        x={-5}
-        y={-5}
-        width={10}
-        height={21}
-        rx={2}
-        style={{ fill: SCENERY.metal, stroke: EDGE }}
-      />
-      <At rotate={isShut ? 0 : -42}>
-        <path d="M0 0 H36" strokeWidth={8} style={{ stroke: color(hue) }} />
+const RULES = [
+  { wide: "Is it the\nsender’s\nnext one?", narrow: "Sender’s\nnext?" },
+  { wide: "Has Cat\nseen its other\ncauses?", narrow: "Seen the\nrest?" },
+];
+
+/** Draws a barrier across a road. Its two arms fold away to let a message pass. */
+function Gate({ isShut, width }: { readonly isShut: boolean; readonly width: number }) {
+  const arm = isShut ? width / 2 - 6 : 0.14 * width;
+  return [-1, 1].map((side) => (
+    <g key={side} transform={`scale(${side} 1) translate(${2 - width / 2} 0)`}>
+      <At rotate={isShut ? 0 : 40}>
         <path
-          d="M10 0 H34"
-          strokeWidth={5}
+          d={`M0 0 H${arm}`}
+          strokeWidth={9}
+          style={{ stroke: color(isShut ? "bad" : "good") }}
+        />
+        <path
+          d={`M10 0 H${arm}`}
+          strokeWidth={6}
           strokeLinecap="butt"
-          strokeDasharray="5 6"
+          strokeDasharray="7 9"
           style={{ stroke: SURFACE }}
         />
       </At>
-    </>
-  );
+      <circle r={6} strokeWidth={1.5} style={{ fill: SCENERY.metal, stroke: EDGE }} />
+    </g>
+  ));
 }
 
-interface RowProps {
+interface RoadProps {
   readonly check: Check;
   readonly own: Line["vector"];
-  readonly xOf: (column: number) => number;
+  /** How many of the rules to show. */
+  readonly rules: number;
+  readonly width: number;
+  readonly height: number;
   readonly isLarge: boolean;
 }
 
-/** Draws a message, and for each of its nonzero entries, a gate and what the rule demands. */
-function Row({ check, own, xOf, isLarge }: RowProps) {
+/** Draws a message on its road, which the gates divide into thirds. The thirds without the message explain the gates. */
+function Road({ check, own, rules, width, height, isLarge }: RoadProps) {
   const { sender, text, vector, state, failing } = check;
-  const size = isLarge ? 15 : 13;
-  const label = isLarge ? 54 : 36;
+  const passed = gatesPassedBy(check);
+  const yOf = (third: number) => ((third + 0.5) * height) / 3;
+  const [long, tall] = isLarge ? [116, 58] : [66, 42];
   return (
     <>
-      <At x={label}>
-        <Balloon
-          width={isLarge ? 84 : 62}
-          height={isLarge ? 44 : 36}
-          hue={hueFor(sender)}
-          side={-1}
-        />
-        <Text text={`${sender}:\n${text}`} size={size} />
-      </At>
-      {isLarge && <Text x={label} y={-32} text="timestamp of" size={13} weight={500} />}
-      <Text
-        x={label}
-        y={isLarge ? 35 : 29}
-        text={state}
-        size={13}
-        hue={state === "held" ? "warning" : "good"}
+      <rect
+        x={-width / 2}
+        y={6}
+        width={width}
+        height={height - 12}
+        rx={8}
+        style={{ fill: tint(state === "held" ? "gray" : "good", 0.1) }}
       />
-      {Object.entries(vector).map(([id, count], i) => {
-        // A zero waits for nothing, so it needs no gate.
-        if (count === 0)
-          return (
-            <Text key={id} x={xOf(i)} y={-6} text="0" size={isLarge ? 30 : 21} hue={hueFor(id)} />
-          );
-        const isShut = failing.includes(id);
-        const seen = own[id] ?? 0;
-        const isSender = id === sender;
-        const rule = `Rule ${isSender ? 1 : 2}`;
-        const answer = isShut ? "no" : "yes";
-        const fact = isSender
-          ? `${count} ${isShut ? "≠" : "="} ${seen} + 1`
-          : `${count} ${isShut ? ">" : "≤"} ${seen}`;
-        // A delivery changes the counts, so only the answer is still true afterward.
-        const reason =
-          isLarge && state !== "delivered"
-            ? `${fact}\n${rule}: ${answer}`
-            : `${rule}:${isLarge ? " " : "\n"}${answer}`;
-        return (
-          <At key={id} x={xOf(i)}>
-            {(isShut || state === "ready") && (
-              <Panel
-                hue={isShut ? "warning" : "good"}
-                {...(isLarge
-                  ? { x: -51, y: -32, width: 102, height: 84 }
-                  : { x: -26, y: -22, width: 52, height: 63 })}
-              />
-            )}
-            <Text
-              x={isLarge ? -26 : -16}
-              y={-6}
-              text={String(count)}
-              size={isLarge ? 30 : 21}
-              weight={800}
-              hue={hueFor(id)}
-            />
-            <At x={isLarge ? 0 : -2} y={-6} scale={isLarge ? 1 : 0.62}>
+      {verdictsOn(check, own)
+        .slice(0, rules)
+        .map(({ isShut, reason }, i) => (
+          <g key={i}>
+            <At y={yOf(i + 0.5)}>
               <Explained
                 as={
                   isShut
-                    ? "Closed gate: Cat’s count is too low for this entry"
-                    : "Open gate: this entry passes its rule"
+                    ? "Closed gate: the message fails this rule"
+                    : "Open gate: the message passes this rule"
                 }
               >
-                <Gate isShut={isShut} />
+                <Gate isShut={isShut} width={width} />
               </Explained>
             </At>
             <Text
-              y={isLarge ? 30 : 22}
-              text={reason}
-              size={size}
-              hue={isShut ? "warning" : "good"}
+              y={i < passed ? yOf(i) + (isLarge ? 10 : 4) : yOf(i + 1) - (isLarge ? 8 : 2)}
+              text={isLarge ? reason.replace(/([,.]) /, "$1\n") : reason}
+              max={width - (isLarge ? 4 : 10)}
+              size={isLarge ? (width > 170 ? 19 : 16) : 13}
+              weight={isShut ? 750 : 550}
+              hue={isShut ? "bad" : "good"}
             />
-          </At>
-        );
-      })}
+          </g>
+        ))}
+      <At y={yOf(passed) + (isLarge ? 5 : 3)}>
+        <Balloon width={long} height={tall} hue={hueFor(sender)} side={-1} />
+        <Text
+          y={-0.25 * tall}
+          text={isLarge ? `${sender}: ${text}` : text}
+          size={isLarge ? 17 : 13}
+        />
+        <At y={0.22 * tall}>
+          <Stamp vector={vector} cell={isLarge ? 23 : 17} circled={failing} />
+        </At>
+        {state === "delivered" && (
+          <Mark kind="check" x={long / 2 + 2} y={-tall / 2 + 2} size={isLarge ? 24 : 16} />
+        )}
+      </At>
     </>
   );
 }
@@ -140,90 +121,70 @@ interface GatesProps {
   readonly height: number;
 }
 
-/** Lines up a member's vector with the timestamps of some messages, from the top left corner. */
+/** Draws the checkpoint from its top left corner. Rule 2 appears once a message has a cause from someone else. */
 export function Gates({ phone, checks, width, height }: GatesProps) {
   const isLarge = width > 300;
-  const [left, header] = isLarge ? [108, 80] : [72, 54];
-  const column = (width - left - 6) / 3;
-  const xOf = (i: number) => left + (i + 0.5) * column;
-  const row = (height - header - 6) / 2;
-  const own = phone.vector ?? {};
+  const left = isLarge ? 110 : 66;
+  const column = (width - left - 4) / Math.max(1, checks.length);
+  const rules = RULES.slice(0, checks.some((check) => othersIn(check).length > 0) ? 2 : 1);
   return (
     <>
-      <Panel x={0} y={0} width={width} height={height} />
       <rect
         width={width}
         height={height}
         rx={10}
         strokeWidth={4}
-        style={{ fill: "none", stroke: shade(hueFor(phone.id)) }}
+        style={{ fill: SURFACE, stroke: shade(hueFor(phone.id)) }}
       />
-      {/* On a phone, a passing message would cover this tab. */}
-      {isLarge && (
-        <Chip
-          x={width / 2}
-          y={-9}
-          text={`Inside ${phone.id}’s phone`}
-          hue={hueFor(phone.id)}
-          look="solid"
-          size={15}
-        />
-      )}
-      <Text
-        x={left / 2}
-        y={header / 2 + 2}
-        text={`${phone.id} has\nseen`}
-        size={isLarge ? 17 : 13}
-      />
-      {Object.entries(own).map(([id, count], i) => (
-        <At key={id} x={xOf(i)}>
-          <rect
-            x={2 - column / 2}
-            y={6}
-            width={column - 4}
-            height={height - 12}
-            rx={8}
-            opacity={0.09}
-            style={{ fill: color(hueFor(id)) }}
-          />
-          <rect
-            x={2 - column / 2}
-            y={6}
-            width={column - 4}
-            height={header - 10}
-            rx={8}
-            style={{ fill: shade(hueFor(id)) }}
+      {rules.map(({ wide, narrow }, i) => (
+        <At key={wide} x={left / 2 + 1} y={((i + 1) * height) / 3}>
+          <Chip
+            y={isLarge ? -26 : -16}
+            text={`Rule ${i + 1}`}
+            hue="ink"
+            look="solid"
+            size={isLarge ? 16 : 13}
           />
           <Text
-            y={0.3 * header}
-            text={isLarge ? `from ${id}` : id}
+            y={isLarge ? 16 : 13}
+            text={isLarge ? wide : narrow}
             size={isLarge ? 15 : 13}
-            fill={SURFACE}
-          />
-          <Text
-            y={0.68 * header}
-            text={String(count)}
-            size={isLarge ? 30 : 21}
-            weight={800}
-            fill={SURFACE}
+            weight={550}
           />
         </At>
       ))}
-      <path d={`M6 ${header} H${width - 6}`} strokeWidth={2} style={{ stroke: EDGE }} />
       {checks.length === 0 && (
         <Chip
-          x={xOf(1)}
-          y={header + row}
-          text={"No timestamp\nto check yet"}
+          x={left + column / 2}
+          y={height / 3}
+          text={"No message\nto check yet"}
           look="open"
           size={isLarge ? 17 : 13}
         />
       )}
       {checks.map((check, i) => (
-        <At key={check.text} y={header + (checks.length === 1 ? 0.85 : i + 0.45) * row}>
-          <Row check={check} own={own} xOf={xOf} isLarge={isLarge} />
+        <At key={check.text} x={left + (i + 0.5) * column}>
+          <Road
+            check={check}
+            own={phone.vector ?? {}}
+            rules={rules.length}
+            width={Math.min(column - (isLarge ? 10 : 7), 0.5 * width)}
+            height={height}
+            isLarge={isLarge}
+          />
         </At>
       ))}
+      {/* On a phone, a passing message would cover this tab. */}
+      {isLarge && (
+        <Chip
+          x={width / 2 + 2}
+          y={-9}
+          text={`Inside ${phone.id}’s phone`}
+          hue={hueFor(phone.id)}
+          look="solid"
+          size={14}
+        />
+      )}
     </>
   );
 }

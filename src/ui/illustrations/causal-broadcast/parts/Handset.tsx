@@ -82,7 +82,8 @@ interface HandsetProps {
 }
 
 /** Draws the tray of held messages, downward from the origin. */
-function Tray({ phone, hasStamps, width, height }: HandsetProps) {
+function Tray(props: HandsetProps & { readonly missing: readonly string[] }) {
+  const { phone, hasStamps, width, height, missing } = props;
   const { isForChild, isLab } = useEnvironment();
   const isLarge = width > 150;
   const row = (height - 22) / 2;
@@ -111,7 +112,7 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
       )}
       {hasStamps && !isLarge && !isForChild && phone.held.length === 1 && (
         <At y={20 + 1.5 * row}>
-          <Stamp vector={phone.held[0]!.vector} cell={18} />
+          <Stamp vector={phone.held[0]!.vector} cell={18} circled={missing} />
         </At>
       )}
       {phone.held.map((line, i) => {
@@ -145,7 +146,11 @@ function Tray({ phone, hasStamps, width, height }: HandsetProps) {
               </At>
               {hasStamp && (
                 <At x={width / 2 - 48 - shift}>
-                  <Stamp vector={vector} cell={18} />
+                  <Stamp
+                    vector={vector}
+                    cell={18}
+                    circled={phone.held.length === 1 ? missing : []}
+                  />
                 </At>
               )}
             </Clickable>
@@ -182,6 +187,7 @@ export function Handset(props: HandsetProps) {
     you === null && (hasTray || isPlanning)
       ? gapsOf(phone).slice(0, Math.max(0, 3 - chat.length))
       : [];
+  const missing = gaps.map(({ sender }) => sender);
   const isOff = status !== "up";
   const childStatus = status === "paused" ? "waiting" : "asleep";
   const showsAgenda = agenda.length > 0 && !hasTray && (isPlanning || dinner === "undecided");
@@ -209,13 +215,13 @@ export function Handset(props: HandsetProps) {
           <Explained as="Vector: how many messages this phone has shown from Ann, Bob, and Cat">
             {hasLabel && (
               <Text
-                x={-stampWidth / 2 - (isLarge ? 6.5 : 4)}
+                x={-stampWidth / 2 - (isLarge ? 7 : 5.5)}
                 anchor="end"
                 text="seen"
                 size={isLarge ? 15 : 13}
               />
             )}
-            <Stamp vector={vector} cell={cell} />
+            <Stamp vector={vector} cell={cell} circled={missing} />
           </Explained>
         </At>
       )}
@@ -316,7 +322,7 @@ export function Handset(props: HandsetProps) {
       ) : (
         hasTray && (
           <At y={height - tray - 7}>
-            <Tray {...props} height={tray} />
+            <Tray {...props} height={tray} missing={missing} />
             {you === id && (
               <Clickable
                 subject={{ type: "choice", label: "Hold it back" }}

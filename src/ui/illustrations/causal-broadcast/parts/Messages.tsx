@@ -21,12 +21,15 @@ export const keyOf = ({ sender, vector }: Line): string => `${sender} ${vector[s
 export function Stamp({
   vector,
   cell,
+  circled = [],
 }: {
   readonly vector: Line["vector"];
   readonly cell: number;
+  /** The members whose entries the learner should compare. */
+  readonly circled?: readonly string[];
 }) {
   const [half, width] = [0.52 * cell, entryWidth(vector, cell)];
-  return Object.entries(vector).map(([id, count], i) => (
+  const entries = Object.entries(vector).map(([id, count], i) => (
     <g key={id} transform={`translate(${(i - 1) * width} 0)`}>
       <rect
         x={-width / 2}
@@ -39,6 +42,26 @@ export function Stamp({
       <Text text={String(count)} size={fontOf(cell)} fill={count > 0 ? SURFACE : "var(--ink)"} />
     </g>
   ));
+  return (
+    <>
+      {entries}
+      {Object.keys(vector).map(
+        (id, i) =>
+          circled.includes(id) && (
+            <rect
+              key={id}
+              x={(i - 1.5) * width - 2}
+              y={-half - 2}
+              width={width + 4}
+              height={2 * half + 4}
+              rx={6}
+              strokeWidth={2.6}
+              style={{ fill: "none", stroke: color("bad") }}
+            />
+          ),
+      )}
+    </>
+  );
 }
 
 interface BalloonProps {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CHAT, check, meetsGoal } from "./orders.ts";
+import { CHAT, check, isEarly, meetsGoal } from "./orders.ts";
 
 test.each([
   [[3, 2, 1, 0], [false, false, false], -1],
@@ -11,4 +11,10 @@ test.each([
   const chat = places.map((place) => CHAT[place]!);
   expect(check(chat).map(({ holds }) => holds)).toEqual(verdicts);
   expect([0, 1].findIndex((index) => meetsGoal(chat, index))).toBe(goal);
+});
+
+test("a violation names the early message and its cause", () => {
+  const chat = [1, 2, 0, 3].map((place) => CHAT[place]!);
+  expect(check(chat)[1]!.text).toBe("“Or sushi?” needs\n“Hungry!” first.");
+  expect(chat.map((line) => isEarly(chat, line))).toEqual([false, true, false, false]);
 });

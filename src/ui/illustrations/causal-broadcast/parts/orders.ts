@@ -11,34 +11,42 @@ export const CHAT: readonly Line[] = [
 
 const isCause = (a: Line, b: Line): boolean => a.vector[a.sender]! <= b.vector[a.sender]!;
 
+const needs = (early: Line, cause: Line): string => `“${early.text}” needs\n“${cause.text}” first.`;
+
 /** Each order says when message `a` has to precede message `b`. */
 const ORDERS = [
   {
     name: "FIFO",
     rule: "Each sender’s\norder is kept.",
-    complaint: "A sender’s own\norder is broken.",
+    complaint: needs,
     precedes: (a: Line, b: Line) => a.sender === b.sender && isCause(a, b),
   },
   {
     name: "Causal",
     rule: "Every cause\ncomes first.",
-    complaint: "A message comes\nbefore its cause.",
+    complaint: needs,
     precedes: isCause,
   },
   {
     name: "Total",
     rule: "It matches\nthe other phones.",
-    complaint: "It differs from\nthe other phones.",
+    complaint: () => "It differs from\nthe other phones.",
     precedes: (a: Line, b: Line) => CHAT.indexOf(a) < CHAT.indexOf(b),
   },
 ];
 
 export function check(chat: readonly Line[]) {
   return ORDERS.map(({ name, rule, complaint, precedes }) => {
-    const holds = !chat.some((line, i) => chat.slice(i + 1).some((later) => precedes(later, line)));
-    return { name, holds, text: holds ? rule : complaint };
+    const [first] = chat.flatMap((line, i) =>
+      chat.slice(i + 1).flatMap((later) => (precedes(later, line) ? complaint(line, later) : [])),
+    );
+    return { name, holds: first === undefined, text: first ?? rule };
   });
 }
+
+/** Returns whether a chat shows a message before one of its causes. */
+export const isEarly = (chat: readonly Line[], line: Line): boolean =>
+  chat.slice(chat.indexOf(line) + 1).some((later) => isCause(later, line));
 
 /** Each goal asks for one of the orders, without the next one. */
 export const GOALS = ["FIFO, but not causal", "causal, but not total"];
