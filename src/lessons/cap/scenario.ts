@@ -291,7 +291,6 @@ export const scenario = lesson({
     refusing: "says sorry",
     Saved: "Picked",
     Saving: "Picking",
-    "not for long": "a plan was lost",
     majority: "enough",
     version: "note",
     request: "turn",

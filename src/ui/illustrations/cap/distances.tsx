@@ -144,6 +144,20 @@ function Race({ facts, width, height, messages }: Props) {
           <Replica copy={copy} isWide={isWide} />
         </At>
       ))}
+      {lead !== null && lead < 0 && facts.places["c2"] && (
+        <Explained
+          as="Had: the replica’s copy when it answered the read"
+          forChild="Had: what the note said before"
+        >
+          <Chip
+            x={width - left}
+            y={81}
+            text={`had ${facts.places["c2"]}`}
+            hue={hueOf(facts.places["c2"])}
+            size={13}
+          />
+        </Explained>
+      )}
       {FRIENDS.map((id) => (
         <At key={id} x={places[id]![0]} y={places[id]![1]}>
           <Client id={id} facts={facts} isWide={isWide} />

@@ -23,6 +23,7 @@ import {
   isBroken,
   isErased,
   isKeptTogether,
+  isSetup,
   Stakes,
   storyOf,
 } from "./parts/Stakes.tsx";
@@ -57,7 +58,7 @@ function Guarantee({
       : "unknown";
   // Only a read can violate consistency, but the next one is now certain to.
   const isDoomed = letter === "C" && isErased(facts);
-  const doubt = isDoomed ? "not for long" : isAtRisk ? "at risk" : "no guarantee";
+  const doubt = isDoomed ? `${facts.places["c1"]} was lost` : isAtRisk ? "at risk" : "no guarantee";
   const hasError = FRIENDS.some((id) => nodeOf(id)?.outcomes?.latest.text === "Refused");
   const remark =
     letter === "C"
@@ -128,7 +129,7 @@ export function Friends({
             id={id}
             size={size}
             mood={
-              deciding !== null
+              deciding !== null || isSetup(outcome)
                 ? "neutral"
                 : isHurt && storyOf(facts) !== "meeting"
                   ? "sad"
@@ -158,6 +159,7 @@ export function Friends({
             />
           )}
         {isHeard &&
+          !isSetup(outcome) &&
           (hasSeat ? (
             <Bubble {...bubble} text="That’s my seat!" hue={isHurt ? "bad" : "good"} />
           ) : storyOf(facts) === "seat" && node?.waitingSince ? (
@@ -179,18 +181,14 @@ export function Friends({
 }
 
 export function Mode({ facts: { mode }, isWide }: { facts: Town; isWide: boolean }) {
-  const { isForChild, isCut } = useEnvironment();
+  const { isForChild } = useEnvironment();
   const text = isForChild ? mode : `${mode} mode`;
   if (!isWide)
     return <Chip x={6} y={14} anchor="start" text={text} hue="ink" look="solid" size={13} />;
-  // A partition between Alice and her replica runs through this corner.
-  const isAliceCutOff = isCut("c1", "n1");
   return (
     <>
       <Chip x={12} y={26} anchor="start" text={text} hue="ink" look="solid" size={19} />
-      {!isForChild && !isAliceCutOff && (
-        <Text x={13} y={55} anchor="start" text={RULES[mode]} size={15} />
-      )}
+      {!isForChild && <Text x={13} y={55} anchor="start" text={RULES[mode]} size={15} />}
     </>
   );
 }
@@ -219,7 +217,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   return (
     <>
       <At y={top}>
-        <Stakes facts={facts} width={width} height={height - top} deciding={deciding} />
+        <Stakes
+          facts={facts}
+          width={width}
+          height={height - top}
+          deciding={deciding}
+          showsErrors={!hasNetwork}
+        />
       </At>
       <rect width={width} height={row + area.height} rx={12} style={{ fill: SCENERY.paper }} />
       <At y={row}>

@@ -41,7 +41,8 @@ function Picture({ facts, width, height, messages }: PictureProps<Wires>) {
   const row = isWide ? 0 : STATUS_ROW;
   const copies = facts.copies.slice(0, ENDS.length + MIDDLE.length);
   const running = copies.filter(({ id }) => nodeOf(id)?.status !== "crashed");
-  const hasReach = isChallenge || running.length < copies.length;
+  // Only CP mode needs a majority, so a count would be a false clue in the other modes.
+  const hasReach = facts.mode === "CP" && (isChallenge || running.length < copies.length);
   const at = (id: string): Point => {
     if (MIDDLE.includes(id)) return [width / 2, level + (MIDDLE.indexOf(id) - 1) * pitch];
     if (ENDS.includes(id)) return [id === "n1" ? side : width - side, level];

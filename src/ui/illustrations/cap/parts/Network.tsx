@@ -4,10 +4,12 @@ import {
   along,
   At,
   Chip,
+  color,
   Emblem,
   Explained,
   FAINT,
   hueOf,
+  Mark,
   Deadline,
   useEnvironment,
   type Point,
@@ -18,7 +20,7 @@ import { Group } from "./Group.tsx";
 import { Mail } from "./Mail.tsx";
 import { Replica } from "./Replica.tsx";
 import { FRIENDS, isBroken, isErased, storyOf } from "./Stakes.tsx";
-import { Crack } from "./Things.tsx";
+import { Crack, Thing } from "./Things.tsx";
 
 /** The replicas' places, as fractions of the area. They leave room for a crack on either side of the top one. */
 const WIDE: readonly Point[] = [
@@ -35,6 +37,9 @@ const NARROW: readonly Point[] = [
   [0.7, 0.83],
   [0.87, 0.49],
 ];
+
+/** The size of the wide picture's top corners, which hold the mode and the guarantees. */
+const CORNER = 240;
 
 /** Returns a function that gives the center of a replica or a client. */
 export function placesIn({ copies }: Town, width: number, height: number) {
@@ -89,10 +94,12 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
     ? []
     : isStraight
       ? [crack]
-      : borderBetween(everyone.filter((id) => !isFar(id)).map(at), everyone.filter(isFar).map(at), [
-          width,
-          height,
-        ]);
+      : borderBetween(
+          everyone.filter((id) => !isFar(id)).map(at),
+          everyone.filter(isFar).map(at),
+          [width, height],
+          isWide ? CORNER : 0,
+        );
   // A decision pauses just before the replies arrive, so they already count.
   const arriving = messages
     .filter(({ to, fate, progress }) => to === deciding && fate === "flying" && progress > 0.5)
@@ -184,9 +191,13 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
   // A read overwrites the old copies that it finds, so the slow-link scene keeps their answers in view.
   const read = counts.find(({ isWrite, heard }) => !isWrite && 2 * heard.length > ids.length);
   const had = read && distant.length > 0 ? read.had : {};
+  // Once both majorities are complete, the links give way to the replica that they share.
+  const isComparing = Object.keys(had).length > 0;
+  const isShared = (id: string): boolean =>
+    isComparing && counts.length > 1 && counts.every(({ heard }) => heard.includes(id));
   return (
     <>
-      {deciding === null && (
+      {deciding === null && !isComparing && (
         <path
           d={ids
             .flatMap((a, i) =>
@@ -229,7 +240,7 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           })}
         />
       ))}
-      {distant.map((id) => {
+      {(isComparing ? [] : distant).map((id) => {
         const [x, y] = along(at("n1"), at(id), 0.5);
         return (
           <g key={id}>
@@ -256,12 +267,21 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
       <Mail messages={latest} deliveries={deliveries} at={at} cracks={cracks} isWide={isWide} />
       {copies.map((copy) => (
         <At key={copy.id} x={at(copy.id)[0]} y={at(copy.id)[1]}>
+          {isShared(copy.id) && (
+            <rect
+              {...(isWide
+                ? { x: -62, y: -53, width: 124, height: 106, rx: 26 }
+                : { x: -46, y: -37, width: 92, height: 74, rx: 18 })}
+              strokeWidth={4}
+              style={{ fill: "none", stroke: color("good") }}
+            />
+          )}
           <Replica
             copy={copy}
             isWide={isWide}
             isHidden={isHidden(copy.id)}
             // The current versions would compete with the old answers.
-            hasVersion={hasVersions && Object.keys(had).length === 0}
+            hasVersion={hasVersions && !isComparing}
             hasWriter={isConflict}
             isCareful={facts.mode === "CP"}
           />
@@ -273,8 +293,9 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
               <Chip
                 // On a phone, the count is under Bob's replica.
                 y={isWide ? 46 : copy.id === ids.at(-1) ? -39 : 34}
-                text={`had ${had[copy.id]}`}
-                hue={hueOf(had[copy.id]!)}
+                text={`${isShared(copy.id) && !isForChild ? "in both, " : ""}had ${had[copy.id]}`}
+                hue={isShared(copy.id) ? "good" : hueOf(had[copy.id]!)}
+                look={isShared(copy.id) ? "solid" : "soft"}
                 size={isWide ? 15 : 13}
               />
             </Explained>
@@ -303,6 +324,14 @@ export function Network({ facts, width, height, time, messages, deciding }: Netw
           look="solid"
           size={isWide ? 16 : 13}
         />
+      )}
+      {deciding === null && isErased(facts) && isWide && (
+        <At x={at("n1")[0] - 96} y={at("n1")[1] - 66}>
+          <At rotate={-75}>
+            <Thing value={facts.places["c1"]!} size={46} />
+          </At>
+          <Mark kind="cross" x={14} y={-14} size={20} />
+        </At>
       )}
       {isSplit && isStraight && (
         <Chip x={width / 2} y={height - 16} text="partition" hue="bad" size={13} />

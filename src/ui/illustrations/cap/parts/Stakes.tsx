@@ -30,7 +30,12 @@ interface StakesProps {
   readonly height: number;
   /** The replica that is deciding, which can't see where anyone has gone. */
   readonly deciding: string | null;
+  /** Whether every error has to appear in town, because the picture draws the clients nowhere else. */
+  readonly showsErrors?: boolean;
 }
+
+/** Returns whether a client's latest outcome is from the write that stored Zoo, before the story began. */
+export const isSetup = (outcome: string | undefined): boolean => outcome === "Saved Zoo";
 
 /** Tells the three stories apart by the values that the replicas hold. */
 export function storyOf({ copies }: Town): "meeting" | "cart" | "seat" {
@@ -102,7 +107,7 @@ function Grounds({ place }: { readonly place: string }) {
   );
 }
 
-function Meeting({ facts, width, height, deciding }: StakesProps) {
+function Meeting({ facts, width, height, deciding, showsErrors }: StakesProps) {
   const { places } = facts;
   const ground = height - 23;
   const { you, nodeOf, isForChild } = useEnvironment();
@@ -113,17 +118,19 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
   const stranded = refused.filter((id) => !(id in places));
   const scale = Math.min(width / stops.length / 187, (ground - 4) / 66);
   const xOf = (place: string): number => (width * (stops.indexOf(place) + 0.5)) / stops.length;
-  const isTogether = places["c1"] === places["c2"];
   // In CP mode, different plans mean only that someone hasn't checked yet.
   const isStoodUp = isBroken(facts) && facts.mode !== "CP" && refused.length === 0;
-  const mood: Mood = isTogether ? "happy" : isStoodUp ? "sad" : "neutral";
   const hasMet = isKeptTogether(facts) && FRIENDS.every((id) => !nodeOf(id)?.waitingSince);
+  const mood: Mood = hasMet ? "happy" : isStoodUp ? "sad" : "neutral";
   const verdict = hasMet ? "good" : "bad";
   const decided =
     deciding === null && (hasMet || isStoodUp)
       ? PLACES.filter((place) => FRIENDS.some((id) => places[id] === place))
       : [];
   const pitch = width / stops.length;
+  // In a low picture, the friends stand above the verdict, which would otherwise hide half of them.
+  const lift = decided.length > 0 && height <= 100 ? 28 : 18;
+  const hasErrorBubble = showsErrors && width > 500;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
@@ -180,21 +187,34 @@ function Meeting({ facts, width, height, deciding }: StakesProps) {
           <At
             key={id}
             x={xOf(place) + (i === 0 && stranded.at(-1) !== id ? -68 : 68) * scale}
-            y={ground - 18 * scale}
+            y={ground - lift * scale}
           >
             <Person
               id={id}
               size={56 * scale}
-              mood={refused.includes(id) ? (hasMet ? "neutral" : "sad") : mood}
+              mood={refused.includes(id) ? (hasMet ? "waiting" : "sad") : mood}
             />
-            {refused.includes(id) && place !== ERROR && !hasMet && (
-              <Mark
-                kind="alert"
-                x={(i === 0 ? -26 : 26) * scale}
-                y={-22 * scale}
-                size={22 * scale}
+            {refused.includes(id) && hasErrorBubble && (
+              <Bubble
+                x={(i === 0 ? -22 : 22) * scale}
+                y={-8 * scale}
+                side={i === 0 ? "left" : "right"}
+                text={isForChild ? "Not now" : "Error!"}
+                hue="warning"
+                size={15}
               />
             )}
+            {refused.includes(id) &&
+              place !== ERROR &&
+              (!hasMet || showsErrors) &&
+              !hasErrorBubble && (
+                <Mark
+                  kind="alert"
+                  x={(i === 0 ? -26 : 26) * scale}
+                  y={-22 * scale}
+                  size={22 * scale}
+                />
+              )}
             {id === behindIn(facts) && !refused.includes(id) && (
               <Chip
                 x={(i === 0 ? -18 : 18) * scale}

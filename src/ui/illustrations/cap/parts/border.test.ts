@@ -24,3 +24,10 @@ test("a point between two others is fenced off from both, and a message stops at
     ),
   ).toBeCloseTo(0.25);
 });
+
+test("a border stays out of the top corners", () => {
+  expect(borderBetween([[70, 50]], [[90, 50]], [100, 100], 40).flat()).toEqual([
+    [80, expect.closeTo(20)],
+    [80, expect.closeTo(94)],
+  ]);
+});

@@ -5,11 +5,15 @@ export type Segment = readonly [Point, Point];
 
 const MARGIN = 6;
 
-/** Returns the pieces of the line that is equally far from the nearest point of each side, within an area. */
+/**
+ * Returns the pieces of the line that is equally far from the nearest point of each side, within an area.
+ * The line stays out of a triangle in each top corner, whose sides are `corner` long.
+ */
 export function borderBetween(
   near: readonly Point[],
   far: readonly Point[],
   [width, height]: Point,
+  corner = 0,
 ): Segment[] {
   return near.flatMap(([ax, ay]) =>
     far.flatMap(([bx, by]): Segment[] => {
@@ -22,6 +26,8 @@ export function borderBetween(
           [0, -1, -MARGIN],
           [1, 0, width - MARGIN],
           [0, 1, height - MARGIN],
+          [-1, -1, -corner],
+          [1, -1, width - corner],
         ]);
       let [low, high] = [-Infinity, Infinity];
       for (const [p, q, r] of limits) {
