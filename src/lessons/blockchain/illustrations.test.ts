@@ -27,6 +27,14 @@ test("the shop's ledger hides the secret block until it replaces the payment", (
   expect(marks(6.82, "ledger")).toEqual(["pays shop", "pays self"]);
 });
 
+test("the ledger shows every block that a miner has switched to", () => {
+  for (const seconds of [6.5, 6.55, 6.6, 6.65, 6.7]) {
+    const { blocks, miners } = factsAt("5-one-coin-twice", seconds, "ledger");
+    const followers = blocks.flatMap((block) => block.followers);
+    expect(followers).toEqual(expect.arrayContaining(miners.map(({ id }) => id)));
+  }
+});
+
 test("the shop's ledger shows a failed attack only after it's abandoned", () => {
   const states = (seconds: number) =>
     factsAt("6-three-confirmations", seconds, "ledger").blocks.flatMap(({ state }) => state ?? []);

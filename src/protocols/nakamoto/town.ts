@@ -212,14 +212,20 @@ export const published = viewOf("published", (facts) =>
   }),
 );
 
-/** Shows only the shop's own branch, and the blocks that were abandoned. */
+/** Shows only the branches that the shop or a miner follows, and the blocks that were abandoned. */
 export const ledger = viewOf("ledger", (facts, world) => {
-  const chain = shops.getContext(shops.one(world))?.chain ?? EMPTY;
-  const own = new Set([GENESIS, ...Array.from(downFrom(chain), ({ id }) => id)]);
+  const chains = [
+    shops.getContext(shops.one(world))?.chain ?? EMPTY,
+    ...miners.contexts(world).map(({ chain }) => chain),
+  ];
+  const followed = new Set([
+    GENESIS,
+    ...chains.flatMap((chain) => Array.from(downFrom(chain), ({ id }) => id)),
+  ]);
   return pictureOf("Who gets the coin?", {
     ...facts,
     blocks: facts.blocks.filter(
-      ({ id, conflict, state }) => own.has(id) || conflict === true || state === "gone",
+      ({ id, conflict, state }) => followed.has(id) || conflict === true || state === "gone",
     ),
     headline: facts.sale === "reversed" ? facts.headline : null,
   });

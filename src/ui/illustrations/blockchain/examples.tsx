@@ -1,10 +1,8 @@
 /** Two examples that the run doesn't simulate: proof of stake and selfish mining. */
-import { useState } from "react";
 import type { Example } from "../../../protocols/nakamoto/close-ups.ts";
 import {
   At,
   Bubble,
-  Chip,
   EDGE,
   Emblem,
   ExampleTag,
@@ -16,10 +14,8 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Thumb } from "../kit/Thumb.tsx";
-import { createDial } from "../kit/use-dial.ts";
+import { Earnings } from "./parts/Earnings.tsx";
 import { Cube } from "./parts/Props.tsx";
-import { selfishShare } from "./parts/selfish.ts";
 
 const DESCRIPTIONS = {
   stake:
@@ -28,10 +24,10 @@ const DESCRIPTIONS = {
     "Mallory hides two blocks. When A finds a rival, she publishes both, and A’s reward is lost. With 40% of the hash power, this earns her 48% of the rewards.",
 };
 const DEPOSITS = [
-  ["A", 5],
-  ["B", 3],
-  ["C", 2],
-  ["Mallory", 0],
+  ["A", 5, "blue"],
+  ["B", 3, "purple"],
+  ["C", 2, "orange"],
+  ["Mallory", 0, "lime"],
 ] as const;
 
 type Area = Record<"width" | "height", number>;
@@ -49,7 +45,7 @@ function Stake({ width, height }: Area) {
   return (
     <>
       <Street width={width} height={height} />
-      {DEPOSITS.map(([name, coins], i) => (
+      {DEPOSITS.map(([name, coins, hue], i) => (
         <At
           key={name}
           x={(width * (i + 0.5)) / DEPOSITS.length}
@@ -58,7 +54,7 @@ function Stake({ width, height }: Area) {
         >
           {coins > 0 ? (
             <>
-              <Machine id={name} y={-75} width={78} height={150} hue="orange" />
+              <Machine id={name} y={-75} width={78} height={150} hue={hue} />
               <Emblem name="locked" y={-110} size={26} />
             </>
           ) : (
@@ -103,43 +99,8 @@ function Fork({ isPublished }: { readonly isPublished: boolean }) {
   );
 }
 
-const SHARES = [10, 15, 20, 25, 30, 35, 40, 45];
-
-/** Compares what Mallory earns in the long run with and without hiding blocks. */
-function Earnings({ width, height }: Area) {
-  const [share, setShare] = useState(40);
-  const earned = Math.round(100 * selfishShare(share / 100));
-  const size = width > 500 ? 18 : 13;
-  return (
-    <>
-      <Scenery width={width} height={height} rx={12} fill={SCENERY.sand} />
-      <Text
-        x={12}
-        y={0.27 * height}
-        anchor="start"
-        text={`Honest: ${share}% of rewards`}
-        size={size}
-      />
-      <Chip
-        x={width - 8}
-        y={0.27 * height}
-        anchor="end"
-        text={`Selfish: ${earned}%, ${earned > share ? "a profit!" : "a loss"}`}
-        hue={earned > share ? "bad" : "gray"}
-        look={earned > share ? "solid" : "soft"}
-        size={size}
-      />
-      <Text x={12} y={0.72 * height} anchor="start" text={`Hash power: ${share}%`} size={size} />
-      <Thumb
-        dial={createDial("Mallory’s hash power", SHARES, [share, setShare], (one) => `${one}%`)}
-        at={(one) => [width * (0.4 + (0.53 * (one - 10)) / 35), 0.72 * height]}
-      />
-    </>
-  );
-}
-
 function Selfish({ width, height }: Area) {
-  const comic = 0.79 * height;
+  const comic = 0.63 * height;
   return (
     <>
       <Comic width={width} height={comic} />
@@ -152,37 +113,38 @@ function Selfish({ width, height }: Area) {
 
 /** Draws the street twice: before and after Mallory publishes her blocks. */
 function Comic({ width, height }: Area) {
-  const row = height / 2 - 4;
-  const [scale, size] = width > 500 ? [1.3, 16] : [0.9, 13];
+  const panel = width / 2 - 3;
+  const [scale, size] = width > 500 ? [1.3, 16] : [1, 13];
+  const [left, right] = [0.24 * panel, 0.74 * panel];
   return [false, true].map((isPublished, i) => (
-    <At key={i} y={i * (row + 8)}>
-      <Street width={width} height={row} />
-      <At x={0.14 * width} y={0.7 * row} scale={Math.max(1, scale)}>
-        <Machine id="A" width={54} height={60}>
-          <Emblem name="pick" size={28} />
+    <At key={i} x={i * (panel + 6)}>
+      <Street width={panel} height={height} />
+      <At x={panel / 2} y={54 * scale} scale={0.9 * scale}>
+        <Fork isPublished={isPublished} />
+      </At>
+      <At x={left} y={height - 30 * scale} scale={scale}>
+        <Machine id="A" width={48} height={50} hue="blue">
+          <Emblem name="pick" size={22} />
         </Machine>
       </At>
       <Bubble
-        x={0.14 * width}
-        y={0.44 * row}
+        x={left}
+        y={height - 57 * scale}
         text={isPublished ? "Hey, my\nreward!" : "I found\nblock 2!"}
         hue={isPublished ? "bad" : undefined}
         size={size}
       />
-      <At x={0.49 * width} y={0.6 * row} scale={Math.max(1, scale)}>
-        <Fork isPublished={isPublished} />
-      </At>
       <Person
         id="mallory"
-        x={0.85 * width}
-        y={0.7 * row}
-        size={68 * scale}
+        x={right}
+        y={height - 31 * scale}
+        size={54 * scale}
         mood={isPublished ? "happy" : "neutral"}
       />
       <Bubble
-        x={0.85 * width}
-        y={0.44 * row}
-        text={isPublished ? "Surprise!\nMine’s longer." : "Shh. I’m\nhiding two."}
+        x={right}
+        y={height - 57 * scale}
+        text={isPublished ? "Ha! Mine’s\nlonger." : "Shh. I’m\nhiding two."}
         size={size}
       />
     </At>
@@ -194,7 +156,7 @@ function Picture({ facts, width, height }: PictureProps<Example>) {
   return (
     <g>
       <Topic width={width} height={height} />
-      <ExampleTag x={(facts.topic === "stake" ? 0.5 : 0.33) * width} y={20} size={13} />
+      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </g>
   );
 }

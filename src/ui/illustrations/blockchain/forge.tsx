@@ -2,6 +2,7 @@
 import { useState } from "react";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
+  Arrow,
   At,
   Bubble,
   Chip,
@@ -12,6 +13,7 @@ import {
   Scenery,
   Text,
   type Drawing,
+  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
@@ -20,11 +22,18 @@ import { Cube } from "./parts/Props.tsx";
 
 const NONCES = Array.from({ length: 16 }, (_, i) => i);
 const TARGET = 1000;
+/** Mallory says these after zero, one, and two blocks are mined in order. */
+const REMARKS = [
+  "Every hash has\nto start with 0.",
+  "One down! Do I really\nhave to redo the rest?",
+  "One more. Don’t\ntouch the others!",
+];
 
 /** Returns a toy hash. Its constants give the puzzle exactly one solution, the nonces 15, 14, and 5. */
 const hashOf = (previous: number, nonce: number): number =>
   (previous + 137 * nonce + 18) ** 3 % 9973;
 const digitsOf = (hash: number): string => String(hash).padStart(4, "0");
+const hueOfHash = (hash: number): Hue => (hash < TARGET ? "good" : "warning");
 
 function Picture({ width, height }: PictureProps<null>) {
   const [nonces, setNonces] = useState<readonly number[]>([0, 0, 0]);
@@ -33,6 +42,10 @@ function Picture({ width, height }: PictureProps<null>) {
   const isForged = hashes.every((hash) => hash < TARGET);
   const size = width > 500 ? 19 : 13;
   const row = 0.245 * height;
+  const yOf = (block: number): number => 0.255 * height + row * (block + 0.5);
+  /** Each block's other input, which is the edit or the previous hash, starts here. */
+  const input = (width > 500 ? 0.52 : 0.56) * width;
+  const mined = hashes.findIndex((hash) => hash >= TARGET) - 1;
   function tryNonce(block: number, nonce: number): void {
     if (nonce === nonces[block]) return;
     setNonces((old) => old.with(block, nonce));
@@ -54,17 +67,15 @@ function Picture({ width, height }: PictureProps<null>) {
         side="right"
         size={size}
         hue={isForged ? "good" : undefined}
-        text={
-          isForged ? `Forged in ${tries} tries!\nMy arm hurts.` : "Every hash has\nto start with 0."
-        }
+        text={isForged ? `Forged in ${tries} tries!\nMy arm hurts.` : REMARKS[mined]!}
       />
       <Cheer when={isForged} />
       <ExampleTag x={width - 8} y={0.13 * height} anchor="end" size={13} />
       {nonces.map((nonce, i) => {
         const hash = hashes[i + 1]!;
-        const hue = hash < TARGET ? "good" : "gray";
+        const hue = hueOfHash(hash);
         return (
-          <At key={i} y={0.255 * height + row * (i + 0.5)}>
+          <At key={i} y={yOf(i)}>
             <Panel
               x={6}
               y={3 - row / 2}
@@ -84,7 +95,23 @@ function Picture({ width, height }: PictureProps<null>) {
               x={0.2 * width}
               y={-0.22 * row}
               anchor="start"
-              text={`${i === 0 ? "“Pay Mallory”" : `previous ${digitsOf(hashes[i]!)}`} + nonce ${nonce}`}
+              text={`nonce ${nonce}`}
+              size={size}
+            />
+            <Text
+              x={input - 6}
+              y={-0.22 * row}
+              anchor="end"
+              text={i === 0 ? "+" : "+ previous"}
+              size={size}
+              weight={500}
+            />
+            <Chip
+              x={input}
+              y={-0.22 * row}
+              anchor="start"
+              text={i === 0 ? "pay Mallory" : digitsOf(hashes[i]!)}
+              hue={i === 0 ? "lime" : hueOfHash(hashes[i]!)}
               size={size}
             />
             <Text x={0.87 * width} y={-0.27 * row} text="hash" size={size} weight={500} />
@@ -108,6 +135,16 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         );
       })}
+      {[1, 2].map((i) => (
+        <Arrow
+          key={i}
+          from={[0.87 * width - size, yOf(i - 1) + 0.12 * row + 1.1 * size]}
+          to={[input + 3.7 * size + 4, yOf(i) - 0.24 * row]}
+          bend={0.7 * size}
+          hue={hueOfHash(hashes[i]!)}
+          width={3}
+        />
+      ))}
     </g>
   );
 }

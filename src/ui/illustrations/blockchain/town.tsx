@@ -11,19 +11,14 @@ import {
   FAINT,
   Emblem,
   Explained,
-  Handle,
   Head,
   hueOf,
   Link,
   Machine,
   Mark,
-  Panel,
-  Person,
   SCENERY,
   Scenery,
   Text,
-  tint,
-  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -33,40 +28,16 @@ import {
 import { Chain } from "./parts/Chain.tsx";
 import { Day, Election, Lottery } from "./parts/Contests.tsx";
 import { HashPower } from "./parts/HashPower.tsx";
-import { customerMood, endingOf, remarkOn, shopMood } from "./parts/moods.ts";
+import { NARROW, NARROW_LAB, WIDE, WIDE_LAB, type Layout } from "./parts/layout.ts";
+import { endingOf, remarkOn } from "./parts/moods.ts";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
+import { Partition } from "./parts/Partition.tsx";
 import { Pile } from "./parts/Pile.tsx";
-import { Cube, Goods, hueFor, Storefront } from "./parts/Props.tsx";
+import { blamed, Cube, hueFor } from "./parts/Props.tsx";
 import { isAtRisk, isRobbed } from "./parts/risk.ts";
+import { Trade } from "./parts/Trade.tsx";
 import { Eclipse } from "./parts/Eclipse.tsx";
 
-/** `street` is where the ground starts, `middle` is the miners' height, and `mines` is the width that they share. */
-const WIDE = {
-  rows: [62, 146, 228],
-  block: 48,
-  street: 282,
-  middle: 366,
-  mines: 450,
-  rig: 62,
-  shop: 526,
-  customer: 640,
-  scale: 1,
-};
-const NARROW = {
-  rows: [50, 104, 158],
-  block: 30,
-  street: 200,
-  middle: 261,
-  mines: 236,
-  rig: 38,
-  shop: 272,
-  customer: 338,
-  scale: 0.55,
-};
-type Layout = typeof WIDE;
-/** The lab moves everything up, to make room for the links under the street. */
-const WIDE_LAB = { ...WIDE, rows: [66, 134, 202], street: 252, middle: 320 };
-const NARROW_LAB = { ...NARROW, rows: [47, 97, 147], street: 186, middle: 232 };
 /** A parcel is hidden for this fraction of its trip at each end, so that it doesn't cover anyone. */
 const CLEARANCE = 0.08;
 
@@ -161,183 +132,15 @@ function Rig({
   );
 }
 
-/** One machine per 7% gives each of the final challenge's choices its own height. */
-const machinesFor = (percent: number): number => Math.max(1, Math.floor(percent / 7));
-
-/** Draws the customer's machines, standing on the origin. */
-function Rack({ share }: { readonly share: number }) {
-  const count = machinesFor(share);
-  return (
-    <>
-      <Emblem name="pick" y={-17 * count - 12} size={22 + 0.4 * share} />
-      {Array.from({ length: count }, (_, i) => (
-        <g
-          key={i}
-          transform={`translate(0 ${-17 * (i + 1)})`}
-          strokeWidth={1.6}
-          style={{ fill: tint("lime", 0.5), stroke: EDGE }}
-        >
-          <rect x={-18} width={36} height={17} rx={3} />
-          <path d="M-11 8.5 h12 M10 8.5 h1" strokeWidth={2.4} />
-        </g>
-      ))}
-    </>
-  );
-}
-
-/** Draws the shop and its customer, each with the goods and the coin if it has them. */
-function Trade({ facts, messages, layout }: PictureProps<Town> & { readonly layout: Layout }) {
-  const { shop, customer, customerShare, sale } = facts;
-  const { actionOn, nodeOf, you, isForChild, isPlanning } = useEnvironment();
-  const { middle, scale } = layout;
-  const isDown = (id: string): boolean => nodeOf(id)?.status === "crashed";
-  // The final challenge is about one bike, so it leaves out the sales after the theft.
-  const isOver = facts.day !== undefined && sale === "reversed";
-  const shipment = messages.find(
-    ({ label, fate }) => label === "Bike" && fate === "flying" && !isOver,
-  );
-  const isSold = sale === "delivered" || sale === "reversed";
-  const isPaying =
-    sale === "unpaid" ||
-    (!isSold && messages.some(({ label, fate }) => label === "Payment" && fate === "flying"));
-  const floor = 40 * scale;
-  const [goodsX, goodsY] = along(
-    [layout.shop + 22 * scale, middle + 6 * scale],
-    [layout.customer - 4 * scale, middle + 24 * scale],
-    shipment?.progress ?? Number(isSold),
-  );
-  const buyer = (
-    <Person
-      id={customer}
-      size={76 * scale}
-      mood={isDown(customer) ? "asleep" : customerMood(facts)}
-    />
-  );
-  const store = (
-    <>
-      <At opacity={isDown(shop) ? 0.4 : 1}>
-        <Storefront scale={scale} />
-      </At>
-      <Person
-        id={shop}
-        look={3}
-        x={-24 * scale}
-        y={-36 * scale}
-        size={50 * scale}
-        mood={isDown(shop) ? "asleep" : shopMood(facts)}
-      />
-      {isRobbed(facts) && <Mark kind="alert" x={24 * scale} y={-38 * scale} size={38 * scale} />}
-      {isDown(shop) && <Mark kind="cross" x={52 * scale} y={-92 * scale} />}
-    </>
-  );
-  return (
-    <g>
-      <At x={layout.shop} y={middle + floor}>
-        {facts.links ? (
-          <Clickable
-            subject={{ type: "node", id: shop }}
-            x={-62 * scale}
-            y={-100 * scale}
-            width={124 * scale}
-            height={104 * scale}
-          >
-            {store}
-          </Clickable>
-        ) : (
-          store
-        )}
-        <Text y={15} text={shop === you ? "You" : shop} size={13} />
-      </At>
-      <At x={layout.customer} y={middle}>
-        {customerShare > 0 && !isForChild && (
-          <At x={scale < 1 ? 19 : 48} y={floor - 4} scale={scale}>
-            <Rack share={customerShare} />
-          </At>
-        )}
-        {facts.links || customerShare > 0 ? (
-          <Clickable
-            subject={{ type: "node", id: customer }}
-            x={-32 * scale}
-            y={-floor}
-            width={64 * scale}
-            height={2 * floor}
-          >
-            {buyer}
-            {isDown(customer) && <Mark kind="cross" x={28 * scale} y={-floor} />}
-          </Clickable>
-        ) : (
-          buyer
-        )}
-        {isPlanning && (
-          <Handle
-            setting="set share"
-            at={(share) => [scale < 1 ? 19 : 48, floor - 4 - 17 * scale * machinesFor(100 * share)]}
-          />
-        )}
-        <Text y={floor + 15} text={customer} size={13} />
-        {isForChild ? (
-          <HashPower share={customerShare} y={floor + 28} columns={scale < 1 ? 4 : 11} />
-        ) : (
-          customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />
-        )}
-      </At>
-      {[
-        { label: "Wait", x: layout.shop, half: 62 * scale },
-        { label: "Deliver", x: layout.customer + (scale < 1 ? 0 : 12), half: scale < 1 ? 30 : 60 },
-      ].map(
-        ({ label, x, half }) =>
-          actionOn({ type: "choice", label }) && (
-            <At key={label} x={x} y={middle}>
-              <Clickable
-                subject={{ type: "choice", label }}
-                x={-half}
-                y={-64 * scale}
-                width={2 * half}
-                height={108 * scale}
-              >
-                <Chip
-                  y={scale < 1 ? -60 : -72}
-                  text={label}
-                  hue="blue"
-                  size={scale < 1 ? 13 : 16}
-                />
-              </Clickable>
-            </At>
-          ),
-      )}
-      <At x={goodsX} y={goodsY}>
-        <Token
-          choices={["Deliver", "Wait"]}
-          x={-28 * scale}
-          y={-26 * scale}
-          width={56 * scale}
-          height={52 * scale}
-        >
-          <Goods size={(isSold ? 50 : 48) * scale} />
-        </Token>
-      </At>
-      {!isPaying && !shipment && (
-        <At
-          x={sale === "delivered" ? layout.shop + 24 * scale : layout.customer - 38 * scale}
-          y={middle + (sale === "reversed" ? -8 : 8) * scale}
-        >
-          <Emblem name="coin" size={36 * scale} />
-          {!facts.links && customerMood(facts) === "sad" && (
-            <Mark kind="check" x={14 * scale} y={-14 * scale} size={8 + 14 * scale} />
-          )}
-        </At>
-      )}
-    </g>
-  );
-}
-
 /** Draws blocks, a request for blocks, or a payment on an arc over the street. */
 function Parcel({
   message: { label, value, progress },
   from,
   to,
   scale,
+  isShopRobbed,
 }: {
+  readonly isShopRobbed: boolean;
   readonly message: Traveler;
   readonly from: Point;
   readonly to: Point;
@@ -345,7 +148,7 @@ function Parcel({
 }) {
   const bend = Math.sign(to[0] - from[0]) * Math.min(34 * scale, 0.3 * Math.abs(to[0] - from[0]));
   const [x, y] = along(from, to, progress, bend);
-  const hue = value === undefined ? "gray" : hueOf(value);
+  const hue = value === undefined ? "gray" : blamed(hueOf(value), isShopRobbed);
   return (
     <g>
       <Arrow from={from} to={to} bend={bend} hue={hue} width={1.6} isDashed />
@@ -443,7 +246,6 @@ function Picture(picture: PictureProps<Town>) {
           (to === facts.customer && miners.every(({ id }) => followers.includes(id)))),
     );
   const isCutOff = (i: number): boolean => !links && i in miners && !connected.has(miners[i]!.id);
-  const pitch = mines / miners.length;
   const ending = links ? null : endingOf(facts);
   const hasEarned = facts.blocks.some(
     ({ by, followers }) => by === you && followers.length > miners.length,
@@ -492,35 +294,7 @@ function Picture(picture: PictureProps<Town>) {
       {links && (
         <Cables links={links} xs={xs} y={height - (isWide ? 46 : 34)} sag={isWide ? 28 : 21} />
       )}
-      {miners.map(({ id }, i) => {
-        if (!isCutOff(i) || isCutOff(i - 1)) return null;
-        let count = 1;
-        while (isCutOff(i + count)) count++;
-        return (
-          <At key={id} x={4 + pitch * (i + count / 2)}>
-            <Panel
-              x={(-pitch * count) / 2 + 4}
-              y={street + 16 * scale}
-              width={pitch * count - 8}
-              height={height - street - 16 * scale - 3}
-              hue="bad"
-              isDashed
-            />
-            <Text
-              y={isWide && !facts.hasShopCables ? height - 12 : street + (isWide ? 6 : 21)}
-              text={
-                pitch * count > 170
-                  ? "cut off from the shop"
-                  : pitch * count > 60
-                    ? "cut off"
-                    : "cut"
-              }
-              hue="bad"
-              size={13}
-            />
-          </At>
-        );
-      })}
+      {!links && <Partition {...{ facts, connected, layout, width, height }} />}
       {facts.hasShopCables && <Eclipse {...{ facts, xs, connected, width, height }} />}
       {facts.hasRing && (
         // One loop runs behind the row of miners, and back from the last one to the first.
@@ -602,6 +376,7 @@ function Picture(picture: PictureProps<Town>) {
           from={[xs.get(message.from)!, roof]}
           to={[xs.get(message.to)!, roof]}
           scale={scale}
+          isShopRobbed={isRobbed(facts)}
         />
       ))}
       {isWide && remark && (

@@ -13,6 +13,7 @@ import {
 } from "../../kit/index.ts";
 import { Confirmations } from "./Confirmations.tsx";
 import { leadOf } from "./lead.ts";
+import { customerMood } from "./moods.ts";
 import { Cube, hueFor } from "./Props.tsx";
 import { isAtRisk, isRobbed } from "./risk.ts";
 
@@ -78,7 +79,7 @@ function entryOf({ state }: Block) {
     } as const;
   if (state === "gone")
     return {
-      as: "Stale block: on a branch that the miners abandoned",
+      as: "Stale block: on a branch that was abandoned",
       forChild: "Crossed-out page: torn out of the book",
     } as const;
   return { as: false } as const;
@@ -212,6 +213,18 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const after = isSecret
           ? `secret${isLab ? "" : `,\n${leadOf(height - publicTop)}`}`
           : labelOf(followers.filter((one) => one !== facts.customer));
+        const font = largest > 40 ? 16 : 13;
+        const room = width - placeOf(block).x - 0.67 * size - 12;
+        const heading = "chosen by";
+        // A bare list of names looks like a list of authors, so it gets a heading wherever one fits.
+        const hasHeading =
+          !isLab &&
+          !state &&
+          deciding === null &&
+          !after.includes("\n") &&
+          shown.every((other) => rows.get(other.id) !== rows.get(id) || other.height <= height) &&
+          Math.max(measure(heading, font), measure(after, font)) < room;
+        const hasGivenUp = !isLab && block.by === facts.customer && customerMood(facts) === "sad";
         return (
           <At key={id} {...placeOf(block)}>
             <Explained {...entryOf(block)}>
@@ -244,10 +257,14 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
                   x={0.67 * size + (isLab ? 6 : 8)}
                   y={-4}
                   anchor="start"
-                  text={after || "stale"}
+                  text={
+                    hasHeading
+                      ? `${heading}\n${after}`
+                      : after || (hasGivenUp ? `${block.by}\ngave up` : "stale")
+                  }
                   hue={state ? "gray" : undefined}
-                  max={isLab || state || width > 500 ? names : names - 8}
-                  size={largest > 40 ? 16 : 13}
+                  max={hasHeading ? room : isLab || state || width > 500 ? names : names - 8}
+                  size={font}
                 />
               </Explained>
             )}

@@ -6,9 +6,11 @@ import {
   Chip,
   color,
   EDGE,
+  Emblem,
   Explained,
   Head,
   hueOf,
+  Machine,
   Panel,
   SCENERY,
   Text,
@@ -107,6 +109,7 @@ const [COLUMNS, ROWS] = [10, 6];
 
 /** Draws an imaginary election, in which the customer votes under many names. */
 export function Election({ facts: { miners, customer }, width, height }: ContestProps) {
+  const { isForChild } = useEnvironment();
   const [cell, font] = width > 500 ? [35, 19] : [21, 13];
   const left = width - 24 - COLUMNS * cell;
   const top = height - 20 - ROWS * cell;
@@ -118,15 +121,15 @@ export function Election({ facts: { miners, customer }, width, height }: Contest
         <At
           key={id}
           x={left / 2 - 6 + 0.34 * left * (i < 4 ? (i % 2) - 0.5 : 0)}
-          y={top + cell * (1.3 + 1.7 * Math.floor(i / 2))}
+          y={top + cell * (1 + 2 * Math.floor(i / 2))}
         >
-          <Chip
-            text={id}
-            hue={hueOf(ink)}
-            look="solid"
-            size={width > 500 ? 26 : 13}
-            width={0.18 * left}
-          />
+          {isForChild ? (
+            <Head id={id} mood="sad" size={1.4 * cell} />
+          ) : (
+            <Machine id={id} hue={hueOf(ink)} width={1.8 * cell} height={1.8 * cell}>
+              {width > 500 && <Emblem name="pick" size={28} />}
+            </Machine>
+          )}
         </At>
       ))}
       <Panel

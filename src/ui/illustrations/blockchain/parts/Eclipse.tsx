@@ -26,7 +26,7 @@ export function Eclipse({ facts, xs, connected, width, height }: EclipseProps) {
           return (
             <path
               key={id}
-              d={`M${xs.get(id)} ${height - 3 * gap} V${height - gap * (0.8 + i)} H${xs.get(shop)! + gap * (0.5 - i)} V${height - (isWide ? 21 : 23)}`}
+              d={`M${xs.get(id)} ${height - 2.5 * gap} V${height - gap * (0.8 + i)} H${xs.get(shop)! + gap * (0.5 - i)} V${height - (isWide ? 18 : 23)}`}
               strokeWidth={isWide ? 3.5 : 2.5}
               strokeDasharray={isCut ? "3 7" : undefined}
               style={{ fill: "none", stroke: color(isCut ? "bad" : "good") }}

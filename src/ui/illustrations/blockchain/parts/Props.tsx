@@ -16,11 +16,13 @@ import {
 
 const OUTLINE = { stroke: EDGE, strokeWidth: 1.6 };
 
-/** Returns a block's color. The attacker's blocks are lime, and they turn red once they've robbed the shop. */
-export function hueFor(ink: number | null | undefined, isRobbed = false): Hue {
-  const hue = typeof ink === "number" ? hueOf(ink) : "gray";
-  return isRobbed && hue === "lime" ? "bad" : hue;
-}
+/** The attacker's blocks are lime, and they turn red once they've robbed the shop. */
+export const blamed = (hue: Hue, isRobbed: boolean): Hue =>
+  isRobbed && hue === "lime" ? "bad" : hue;
+
+/** Returns a block's color. */
+export const hueFor = (ink: number | null | undefined, isRobbed = false): Hue =>
+  blamed(typeof ink === "number" ? hueOf(ink) : "gray", isRobbed);
 
 interface CubeProps {
   readonly size: number;
