@@ -91,8 +91,8 @@ test("the timeline lists the backup worker before it gets the job", () => {
 });
 
 test("only the broker that has a dead-letter queue shows an empty one", () => {
-  expect(factsAt("8-with-dlq", 4, "untimed-dlq").dead).toEqual([]);
-  expect(factsAt("6-without-end", 4, "untimed-dlq").dead).toBeNull();
+  expect(factsAt("8-with-dlq", 4, "clog").dead).toEqual([]);
+  expect(factsAt("6-without-end", 4, "clog").dead).toBeNull();
 });
 
 test("the picture knows whether the broker waits for an ack", () => {

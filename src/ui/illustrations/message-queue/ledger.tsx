@@ -110,10 +110,15 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text y={font} text="Worker 2" size={font} />
         </At>
         <At x={0.84 * width} y={feet}>
-          <Person look={0} y={-person / 2} size={person} mood={paid > PRICE ? "sad" : "happy"} />
+          <Person
+            look={0}
+            y={-person / 2}
+            size={person}
+            mood={paid > PRICE ? "sad" : paid === 0 ? "worried" : "happy"}
+          />
           <Bubble
             y={-person - 6}
-            text={paid === 0 ? "A free\nticket!" : paid > PRICE ? "I paid\ntwice!" : "Just\nright."}
+            text={paid === 0 ? "I never\npaid!" : paid > PRICE ? "I paid\ntwice!" : "Just\nright."}
             hue={hue}
             size={font}
           />

@@ -98,9 +98,11 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         </At>
       ))}
       <Text x={left} y={16} anchor="start" text={`Limit: ${facts.capacity} jobs`} size={size} />
-      <At x={width - 12} y={16}>
-        <TurnedAway count={facts.rejections} size={size} />
-      </At>
+      {facts.isRush && (
+        <At x={width - 12} y={16}>
+          <TurnedAway count={facts.rejections} size={size} />
+        </At>
+      )}
       <rect
         x={left - 3}
         y={32}

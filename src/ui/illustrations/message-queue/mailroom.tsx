@@ -1,11 +1,12 @@
 /** From top to bottom: the websites, the broker's belt, the workers, and the fans at the theater's door. */
-import type { Mailroom } from "../../../protocols/message-queue/mailroom.ts";
+import type { Desk, Mailroom } from "../../../protocols/message-queue/mailroom.ts";
 import {
   along,
   At,
   Bubble,
   Clickable,
   EDGE,
+  Emblem,
   Head,
   Link,
   SCENERY,
@@ -25,13 +26,13 @@ import { endingOf, isJobLost } from "./parts/endings.ts";
 import { TimeoutBar } from "./parts/Plan.tsx";
 import { Spot } from "./parts/Spot.tsx";
 import { Website, Worker } from "./parts/Staff.tsx";
+import { Tally } from "./parts/Tally.tsx";
 import { Theater } from "./parts/Theater.tsx";
+import { failedTriesOf, MAX_TRIES } from "./parts/tries.ts";
 
 /** The top of the belt, its bottom, the top of the workers, and the floor. Then the half widths of a site and the sign. */
 const WIDE = { roof: 60, belt: 178, heads: 254, floor: 350, site: 56, sign: 62, parcel: 52 };
 const NARROW = { roof: 48, belt: 136, heads: 190, floor: 258, site: 29, sign: 29, parcel: 36 };
-
-const MAX_TRIES = 3;
 
 /** What the broker says after each ending. It speaks only of its own copy, because it can't see the workers. */
 const ENDINGS = {
@@ -67,6 +68,10 @@ function retold(message: Traveler, broker: string): Traveler {
   return { ...message, label: isRejection(message) ? "Wait!" : "Got it!" };
 }
 
+/** Whether a worker reads out the address that the cat typed, which it does only when there are no other jobs. */
+const isPuzzled = ({ work }: Desk, { fans, isLab }: Mailroom): boolean =>
+  work === "stuck" && fans.length === 1 && !isLab;
+
 /** Whether a message has arrived and no longer explains what the picture shows. */
 function isOutdated({ fate, to, label }: Traveler, facts: Mailroom): boolean {
   if (fate !== "arrived") return false;
@@ -75,7 +80,10 @@ function isOutdated({ fate, to, label }: Traveler, facts: Mailroom): boolean {
   if (facts.fans.length > facts.desks.length && !label.startsWith("reject") && to !== facts.broker)
     return true;
   const desk = facts.desks.find(({ id }) => id === to);
-  if (desk) return desk.work !== "busy" && desk.work !== "stuck";
+  if (desk) return isPuzzled(desk, facts) || (desk.work !== "busy" && desk.work !== "stuck");
+  // Once a timeout is running, the story has moved on from the website.
+  if (label.endsWith(" stored") && facts.hasTimers && facts.queue.some((job) => job.tries > 0))
+    return true;
   return facts.fans.findLast(({ name }) => label === `ack: ${name} stored`)?.state === "inside";
 }
 
@@ -140,27 +148,12 @@ function Chute({ messages, parcel, isDeciding, labels, choices = [], ...ends }: 
   );
 }
 
-/** Draws only the belt and the fans, to compare two runs. */
-function Strip({ facts, width, height, time }: PictureProps<Mailroom>) {
-  const belt = width > 500 ? 120 : 86;
-  return (
-    <>
-      <At y={belt + 4}>
-        <Theater facts={facts} width={width} height={height - belt - 4} isUnseen={false} />
-      </At>
-      <At x={1} y={1}>
-        <Belt facts={facts} width={width - 2} height={belt} time={time} isDeciding={false} />
-      </At>
-    </>
-  );
-}
-
 /** Each place to which a job can be dragged has a label, an emblem, and a column. The belt has the dead-letter queue. */
 const SPOTS = [
   ["Delete it", "wastebasket", -1],
   ["Redeliver it", "delivery-truck", 0],
   ["Keep waiting", "hourglass-not-done", 1],
-  ["Drop the oldest", "wastebasket", -1],
+  ["Drop Ben’s job", "wastebasket", -1],
   ["Squeeze it in", "inbox-tray", 0],
   ["Reject it", "stop-sign", 1],
 ] as const;
@@ -185,7 +178,6 @@ function Destinations({ width }: PictureProps<Mailroom>) {
 function Picture(props: PictureProps<Mailroom>) {
   const { facts, width, height, time, deciding } = props;
   const { isForChild, you, isChallenge, isPlanning } = useEnvironment();
-  if (height < 250) return <Strip {...props} />;
   const { broker, producers, desks } = facts;
   const isWide = width > 500;
   const { roof, belt, heads, floor, site, sign, parcel } = isWide ? WIDE : NARROW;
@@ -221,6 +213,7 @@ function Picture(props: PictureProps<Mailroom>) {
         : "replies";
   const chute = { messages, parcel, isDeciding: isSecret, labels } as const;
   const ending = isDeciding || isChallenge ? null : endingOf(facts);
+  const failedTries = isChallenge || you !== null ? null : failedTriesOf(facts);
   const [middle, street] = [width / 2, isWide ? 32 : 30];
   const house = (
     <Clickable
@@ -233,8 +226,19 @@ function Picture(props: PictureProps<Mailroom>) {
       <path
         d={`M${middle - sign} ${roof + 2} V20 L${middle} 4 L${middle + sign} 20 V${roof + 2} Z`}
         strokeWidth={2}
-        style={{ fill: tint("orange", 0.3), stroke: EDGE }}
+        style={{ fill: tint(facts.isOutOfMemory ? "bad" : "orange", 0.3), stroke: EDGE }}
       />
+      {facts.isOutOfMemory &&
+        !isForChild &&
+        [-1, 1].map((side) => (
+          <Emblem
+            key={side}
+            name="fire"
+            x={middle + side * 0.85 * sign}
+            y={0.3 * roof}
+            size={0.5 * roof}
+          />
+        ))}
       {isForChild && (
         <Head
           id={broker}
@@ -308,6 +312,16 @@ function Picture(props: PictureProps<Mailroom>) {
               from={[x, belt + (isWide ? 0 : 4)]}
               to={[x, heads]}
             />
+            {isPuzzled(desk, facts) && (
+              <Bubble
+                x={x - (isWide ? 46 : 26)}
+                y={heads}
+                shift={isWide ? 20 : 14}
+                text={"Email\n“asdfffgh”?"}
+                hue="purple"
+                size={isWide ? 19 : 13}
+              />
+            )}
           </g>
         );
       })}
@@ -354,6 +368,11 @@ function Picture(props: PictureProps<Mailroom>) {
           <TimeoutBar facts={facts} width={middle - sign - 50} />
         </At>
       )}
+      {failedTries !== null && (
+        <At x={middle} y={roof + (isWide ? 25 : 18)}>
+          <Tally failed={failedTries} isWide={isWide} />
+        </At>
+      )}
       {isPlanning && (
         <Bubble
           x={middle}
@@ -391,8 +410,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 196],
-    [360, 160],
   ],
   describe: ({ facts: { queue, admitted }, deciding }) =>
     `Jobs in the queue: ${queue.map(({ name, visibleAt }) => (visibleAt === null ? name : `${name} (hidden)`)).join(", ") || "none"}.` +

@@ -164,7 +164,7 @@ function Picture({
   height,
   time,
 }: PictureProps<Deliveries>) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   const [isWide, isTall] = [width > 500, height > 250];
   const [left, right] = [
     isWide ? (isTall ? 92 : 126) : 66,
@@ -181,6 +181,7 @@ function Picture({
   const pitch = (height - first - 2 * half) / Math.max(isTall ? 1.1 : 1, workers.length - 1);
   const yOf = (worker: string): number => first + pitch * workers.indexOf(worker);
   const tickets = rounds.flatMap(({ done }) => done ?? []);
+  const isTuning = dialFor("set visibility") !== null;
   const waited = Math.min(time, ...tickets) - start;
   const hue = tickets.length > 1 ? "bad" : tickets.length === 1 ? "good" : "gray";
   const verdict =
@@ -265,9 +266,10 @@ function Picture({
             mood={(["neutral", "happy"] as const)[tickets.length] ?? "worried"}
           />
           <Chip y={14} text={verdict} hue={hue} look="solid" size={13} />
+          {/* The wait matters only while the learner is tuning the timeout. */}
           <Text
-            y={48}
-            text={`${isForChild ? "" : `${fan} `}waits\n${seconds(waited)}`}
+            y={isTuning ? 48 : 40}
+            text={isTuning ? `${isForChild ? "" : `${fan} `}waits\n${seconds(waited)}` : fan}
             size={isWide ? 16 : 13}
           />
         </At>

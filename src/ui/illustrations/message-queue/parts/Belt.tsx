@@ -75,7 +75,7 @@ interface CountdownProps {
   readonly isAlone: boolean;
 }
 
-/** Draws a hidden job's visibility timeout, and its number of deliveries once that's more than one. */
+/** Draws a hidden job's visibility timeout, and its number of deliveries once that's more than one, or marks a job that timed out. */
 function Countdown({
   job: { visibleAt, tries },
   visibility,
@@ -91,7 +91,18 @@ function Countdown({
   const seconds = `${((left ?? 0) / 1e6).toFixed(1)} s`;
   // On a phone, the seconds move past the grip of a job that the learner can drag.
   const hasGrip = FATES.some((label) => actionOn({ type: "choice", label }));
-  const count = tries > 1 || (hasTimer && tries === 1 && left === null) ? `try ${tries}` : null;
+  const count = tries > 1 ? `try ${tries}` : null;
+  if (hasTimer && tries > 0 && visibleAt === null)
+    return isWide && !isForChild ? (
+      <Text text="timed out" hue="bad" size={13} />
+    ) : (
+      <Explained
+        as="Timed out: no ack arrived, so the job is ready again"
+        forChild="Time’s up: the egg timer ran out"
+      >
+        <Mark kind="cross" size={size} />
+      </Explained>
+    );
   return (
     <>
       {left !== null && (
@@ -109,7 +120,7 @@ function Countdown({
         <Text
           y={left === null ? 0 : isWide ? -22 : -18}
           x={left !== null && isWide ? 8 : 0}
-          text={isWide ? count : `×${tries}`}
+          text={isWide || left === null ? count : `×${tries}`}
           size={13}
         />
       )}
