@@ -23,6 +23,12 @@ test("the timeline marks a pause, before and after the lease expires", () => {
   });
 });
 
+test("the pier knows the lease’s length and the pause", () => {
+  expect(figureOf(play(scenario, "4-after-the-check.txt", 8), "gap")).toMatchObject({
+    facts: { lease: 4e6, paused: 2.4e6, resumed: 7.2e6 },
+  });
+});
+
 test("a slow clock shows time left on an expired lease", () => {
   expect(figureOf(play(scenario, "3-two-holders.txt", 5.2), "bus")).toMatchObject({
     facts: {

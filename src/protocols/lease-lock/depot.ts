@@ -79,8 +79,9 @@ interface Sales {
   /** When the first lease began, and what became of the first client's first write. */
   readonly granted: Micros | null;
   readonly firstWrite: Check | null;
-  /** How the first lease ended. */
+  /** How and when the first lease ended. */
   readonly ending: "expired" | "released" | null;
+  readonly ended: Micros | null;
 }
 
 const NO_SALES: Sales = {
@@ -93,6 +94,7 @@ const NO_SALES: Sales = {
   granted: null,
   firstWrite: null,
   ending: null,
+  ended: null,
 };
 const MAX_TICKETS = 60;
 
@@ -183,6 +185,11 @@ const fail =
     failures: { ...sales.failures, [node]: reason },
   });
 
+const endBy =
+  (ending: Sales["ending"]) =>
+  (sales: Sales, _: unknown, { time }: { readonly time: Micros }): Sales =>
+    sales.ending === null ? { ...sales, ending, ended: time } : sales;
+
 /** Remembers the storage's latest decision, if it's about the first client's first write. */
 function withFirstWrite(sales: Sales, world: World): Sales {
   const isFirst = !sales.firstWrite && sales.check?.client === holders.names(world)[0];
@@ -205,8 +212,8 @@ const depotOf = (id: string, riders: number, { isLab = false, keepsFence = false
       },
       log: {
         granted: (sales, _, { time }) => ({ ...sales, granted: sales.granted ?? time }),
-        expired: (sales) => ({ ...sales, ending: sales.ending ?? "expired" }),
-        released: (sales) => ({ ...sales, ending: sales.ending ?? "released" }),
+        expired: endBy("expired"),
+        released: endBy("released"),
         fenced: fail("rejected"),
         "lease-over": fail("out of time"),
         read: decide(true),
@@ -251,6 +258,7 @@ const clocks: ReturnType<typeof depotOf> = {
 export interface Delays extends Depot {
   /** How long each rider's messages take to reach the storage. */
   readonly latencies: readonly Micros[];
+  readonly lease: Micros;
 }
 
 const delays: ReturnType<typeof depotOf> = {
@@ -265,7 +273,7 @@ const delays: ReturnType<typeof depotOf> = {
       type: "illustration",
       name: "lock-lease/delays",
       title: "The way to the bus",
-      facts: { ...depot, latencies },
+      facts: { ...depot, latencies, lease: leaseIn(world) },
     };
   },
 };
@@ -285,34 +293,47 @@ const freeze: ReturnType<typeof depotOf> = {
 };
 
 /** The first turn's milestones, in simulated µs. Each is null until it happens. */
-export interface Gap {
+interface Milestones {
   readonly client: NodeId | null;
   readonly granted: Micros | null;
   readonly checked: Micros | null;
   /** When the lease expired or was released. */
   readonly ended: Micros | null;
+  readonly paused: Micros | null;
+  readonly resumed: Micros | null;
   readonly arrived: Micros | null;
   readonly isAccepted: boolean;
 }
 
+export interface Gap extends Milestones {
+  readonly lease: Micros;
+}
+
 const land =
   (isAccepted: boolean) =>
-  (gap: Gap, { client }: Served, { time }: { readonly time: Micros }): Gap =>
+  (gap: Milestones, { client }: Served, { time }: { readonly time: Micros }): Milestones =>
     client === gap.client && gap.arrived === null ? { ...gap, arrived: time, isAccepted } : gap;
-const end = (gap: Gap, _: unknown, { time }: { readonly time: Micros }): Gap =>
+const end = (gap: Milestones, _: unknown, { time }: { readonly time: Micros }): Milestones =>
   gap.ended === null ? { ...gap, ended: time } : gap;
 
-const gap = defineMetric<Gap>({
+const gap = defineMetric<Milestones>({
   id: "gap",
   start: () => ({
     client: null,
     granted: null,
     checked: null,
     ended: null,
+    paused: null,
+    resumed: null,
     arrived: null,
     isAccepted: false,
   }),
   on: {
+    intervention(first, { time, data: { what } }) {
+      if (what.type !== "pause" && what.type !== "resume") return first;
+      if (what.node !== first.client || first.resumed !== null) return first;
+      return what.type === "pause" ? { ...first, paused: time } : { ...first, resumed: time };
+    },
     log: {
       granted: (first, { client }, { time }) =>
         first.client ? first : { ...first, client, granted: time },
@@ -325,11 +346,11 @@ const gap = defineMetric<Gap>({
     },
   },
   read: () => [],
-  figure: (facts): Illustration<Gap> => ({
+  figure: (first, world): Illustration<Gap> => ({
     type: "illustration",
     name: "lock-lease/gap",
     title: "From the check to the write",
-    facts,
+    facts: { ...first, lease: leaseIn(world) },
   }),
 });
 

@@ -4,7 +4,6 @@ import {
   At,
   Bubble,
   Chip,
-  Clickable,
   Emblem,
   Link,
   Mark,
@@ -12,7 +11,6 @@ import {
   SCENERY,
   Scenery,
   Text,
-  Token,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -20,10 +18,12 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Bus, Fence, Jar } from "./parts/Bus.tsx";
+import { featuredCheck } from "./parts/featured.ts";
 import { Booth, Passenger } from "./parts/People.tsx";
 import { Program } from "./parts/Program.tsx";
 import { seconds, Square } from "./parts/Props.tsx";
 import { Road } from "./parts/Road.tsx";
+import { Ruling, RULINGS } from "./parts/Ruling.tsx";
 import { Server } from "./parts/Server.tsx";
 import { Bounce, Verdict } from "./parts/Verdict.tsx";
 import { WakeBar } from "./parts/WakeBar.tsx";
@@ -131,54 +131,11 @@ function Thaw({ pause, size, isBeside }: ThawProps) {
   );
 }
 
-const RULINGS = ["Accept it", "Reject it"] as const;
-
-interface RulingProps {
-  readonly write: Traveler;
-  /** Where the write waits. */
-  readonly at: Point;
-  readonly bus: ReturnType<typeof layoutOf>["bus"];
-  readonly isLarge: boolean;
-}
-
-/** Draws a write that the learner can carry onto the bus or into a wastebasket. */
-function Ruling({ write, at: [x, y], bus, isLarge }: RulingProps) {
-  const [size, half] = isLarge ? [16, 44] : [13, 34];
-  const bin = isLarge
-    ? { x: 546, y: 84, width: 130, height: 56 }
-    : { x: 262, y: 116, width: 100, height: 42 };
-  const middle = bin.y + bin.height / 2;
-  return (
-    <>
-      <Chip x={bus.x + bus.width / 2} y={bus.y + 0.89 * bus.height} text="Accept" size={size} />
-      <Clickable
-        subject={{ type: "choice", label: RULINGS[0] }}
-        {...bus}
-        x={bus.x - 4}
-        y={bus.y - 4}
-        width={bus.width + 8}
-        height={bus.height + 8}
-      />
-      <Clickable subject={{ type: "choice", label: RULINGS[1] }} {...bin}>
-        <Emblem
-          name="wastebasket"
-          x={bin.x + 0.55 * bin.height}
-          y={middle}
-          size={0.75 * bin.height}
-        />
-        <Text x={bin.x + bin.height} y={middle} anchor="start" text="Reject" size={size} />
-      </Clickable>
-      <Token choices={RULINGS} x={x - half} y={y - 1.6 * size} width={2 * half} height={3.2 * size}>
-        <Text x={x} y={y} text={write.label.replace(", ", "\n")} size={size} />
-      </Token>
-    </>
-  );
-}
-
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Depot>) {
-  const { isForChild, you, nodeOf, actionOn, isChallenge } = useEnvironment();
+  const { isForChild, you, nodeOf, actionOn, dialFor, isChallenge } = useEnvironment();
   const { booth, riders: column, person, bus, fence, ground } = layoutOf(width, height);
-  const { check, isLab } = facts;
+  const { isLab } = facts;
+  const check = featuredCheck(facts, isChallenge);
   // The scenes about fencing leave out the riders' stopwatches, because only their tokens matter.
   const isAboutTokens =
     facts.hasTokens && booth !== null && !isLab && !isChallenge && !isForChild && you === null;
@@ -193,10 +150,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const rowOf = (i: number) =>
     isLarge ? streetRows[i]! : ((i + 0.5) * height) / riders.length - 8;
   const hasProgram =
-    isLarge &&
+    booth !== null &&
     !facts.hasTokens &&
     !isForChild &&
-    !isChallenge &&
+    !dialFor("wake") &&
     riders.length === 2 &&
     Boolean(riders[0]?.countdown);
   const foot = bus.y + bus.height;
@@ -252,7 +209,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isOversold =
     !isLab && new Set(facts.tickets.map(({ seat }) => seat)).size < facts.tickets.length;
   // A rejection is the fence doing its job, unless the learner caused it by mishandling the lock.
-  const verdictHue = (verdict?.isAccepted ? isOversold : you === "lock") ? "bad" : "good";
+  const isHarmful = verdict?.isAccepted ? isOversold : you === "lock";
+  const verdictHue = isHarmful ? "bad" : verdict?.isAccepted ? "blue" : "good";
   const isDuo = riders.length === 2 && booth !== null && !isLab;
   // A rejected write lies at the foot of the fence, in place of the reply.
   const bounced = isDuo && verdict?.isAccepted === false ? verdict : null;
@@ -262,6 +220,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     isCramped &&
     (facts.fence !== null ||
       messagesOf(riders[0]!.id, "storage").some(({ from, to }) => [from, to].includes("storage")));
+  // On a phone, those two routes also cross the place of the lower rider's speech bubble.
+  const isQuiet =
+    isCramped &&
+    !messagesOf(riders[0]!.id, "storage").some(({ from, to }) => [from, to].includes("storage")) &&
+    !messagesOf(riders[1]!.id, "lock").some(({ from, to }) => [from, to].includes("lock"));
   const wires = riders.map(({ id, token, seat, countdown }, i) => {
     const spread = i - (riders.length - 1) / 2;
     // A wire starts at the rider's body, or beyond the prop on that side.
@@ -322,8 +285,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           fill={SCENERY.stone}
         />
       )}
-      {isLarge && !isForChild && (
-        <Road top={foot - 12} {...{ width, height }} hasLine={!hasProgram && !isChallenge} />
+      {!isForChild && (
+        <Road
+          top={foot - (isLarge ? 12 : booth ? 30 : 20)}
+          {...{ width, height }}
+          hasLine={isLarge && !hasProgram && !isChallenge}
+        />
       )}
       {isForChild && !isLab && !isOversold && facts.writes === riders.length && (
         <Emblem
@@ -408,6 +375,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             time={time}
             size={person}
             isHidden={deciding !== null}
+            canSpeak={isLarge || (isCramped && (i === 0 || isQuiet))}
           />
           {deciding === null &&
             riders.length === 2 &&
@@ -440,8 +408,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       )}
       {hasProgram && (
-        <At y={height - 22}>
-          <Program id={riders[0]!.id} />
+        <At y={height - (isLarge ? 22 : 16)}>
+          <Program id={riders[0]!.id} isLarge={isLarge} />
         </At>
       )}
       {isChallenge && (

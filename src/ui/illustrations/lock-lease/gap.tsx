@@ -14,68 +14,77 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Ice, seconds } from "./parts/Props.tsx";
+
+/** The time that the picture covers, in simulated µs. */
+const SPAN = 6_300_000;
 
 function Picture({ facts, width, height, time }: PictureProps<Gap>) {
-  const { client, granted, checked, ended, arrived, isAccepted } = facts;
+  const { client, granted, checked, ended, paused, resumed, arrived, isAccepted, lease } = facts;
   if (granted === null || client === null)
     return <Text x={width / 2} y={height / 2} text="No one has the lock yet." hue="gray" />;
   const [size, font] = width > 500 ? [130, 22] : [76, 14];
-  const now = Math.max(arrived ?? time, ended ?? time, granted + 1);
-  const xOf = (at: number) => 14 + ((at - granted) / (now - granted)) * (width - size);
-  const [bridge, end] = [0.52 * height, xOf(ended ?? time)];
-  const isLate = ended !== null && ended < (arrived ?? time);
+  const xOf = (at: number) => 14 + Math.min(1, (at - granted) / SPAN) * (width - size);
+  const now = arrived ?? time;
+  const [deck, end, x] = [0.52 * height, xOf(ended ?? granted + lease), xOf(now)];
+  const isLate = x > end;
+  const isFrozen = paused !== null && resumed === null;
+  // Her earlier self appears once she has moved out of its way.
+  const isPastCheck = checked !== null && x - xOf(checked) > size;
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.night} />
       <Scenery y={0.7 * height} width={width} height={0.3 * height} fill={SCENERY.water} />
-      <g strokeWidth={2.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
-        {[20, end / 2, end - 20].map((x, i) => (
-          <rect key={i} x={x} y={bridge} width={14} height={0.24 * height} />
-        ))}
-        <rect x={14} y={bridge} width={Math.max(0, end - 14)} height={2 * font} rx={4} />
-      </g>
-      <Text x={24} y={bridge + font} anchor="start" text={`${client}’s lease`} size={font} />
-      {isLate && (
-        <>
-          <Text x={end - 8} y={bridge + font} anchor="end" text="expires" size={font} />
-          <Emblem name="shark" x={xOf(now)} y={0.72 * height} size={0.8 * size} />
-        </>
+      {isLate && <Emblem name="shark" x={xOf(Infinity)} y={0.72 * height} size={0.8 * size} />}
+      {checked !== null && (
+        <At x={xOf(checked)} y={deck}>
+          <At y={-size / 2} opacity={isPastCheck ? 0.55 : 0}>
+            <Person id={client} size={size} mood="happy" />
+          </At>
+          <Bubble y={-1.1 * size} text={"I check:\nplenty of time!"} hue="good" size={font} />
+        </At>
       )}
-      {[checked, arrived].map(
-        (at, i) =>
-          at !== null && (
-            <At key={i} x={xOf(at)} y={bridge}>
-              <Person
-                id={client}
-                y={-size / 2}
-                size={size}
-                mood={i > 0 && isLate ? "worried" : "happy"}
-              />
-              <Bubble
-                y={-size - 4}
-                text={
-                  i === 0
-                    ? "I check:\nplenty of time!"
-                    : `My write\n${isAccepted ? "gets in" : "fails"}.`
-                }
-                hue={i > 0 && isLate ? "bad" : "good"}
-                size={font}
-              />
-            </At>
-          ),
-      )}
-      {checked !== null && arrived !== null && (
-        <>
-          <Arrow
-            from={[xOf(checked), 0.9 * height]}
-            to={[xOf(arrived), 0.9 * height]}
-            hue="ink"
-            width={4}
-          />
+      {paused !== null && resumed !== null && (
+        <At x={xOf((paused + resumed) / 2)} y={deck - size / 2}>
+          <At opacity={0.7}>
+            <Person id={client} size={size} mood="asleep" />
+            <Ice size={size} />
+          </At>
           <Chip
-            x={xOf((checked + arrived) / 2)}
+            y={-0.6 * size - font}
+            text={`frozen ${seconds(resumed - paused)}`}
+            hue="cyan"
+            size={font}
+          />
+        </At>
+      )}
+      <At x={x} y={deck - size / 2}>
+        <Person id={client} size={size} mood={isFrozen ? "asleep" : isLate ? "worried" : "happy"} />
+        {isFrozen && <Ice size={size} />}
+        {arrived !== null && (
+          <Bubble
+            y={-0.6 * size}
+            text={`My write\n${isAccepted ? "arrives" : "fails"}.`}
+            hue={isLate ? "bad" : "good"}
+            size={font}
+          />
+        )}
+      </At>
+      <g strokeWidth={2.5} style={{ fill: SCENERY.wood, stroke: EDGE }}>
+        {[20, end / 2, end - 20].map((post, i) => (
+          <rect key={i} x={post} y={deck} width={14} height={0.24 * height} />
+        ))}
+        <rect x={14} y={deck} width={Math.max(0, end - 14)} height={2 * font} rx={4} />
+      </g>
+      <Text x={24} y={deck + font} anchor="start" text={`${client}’s lease`} size={font} />
+      <Text x={end - 8} y={deck + font} anchor="end" text="expires" size={font} />
+      {isPastCheck && (
+        <>
+          <Arrow from={[xOf(checked), 0.9 * height]} to={[x, 0.9 * height]} hue="ink" width={4} />
+          <Chip
+            x={(xOf(checked) + x) / 2}
             y={0.9 * height}
-            text={`${((arrived - checked) / 1e6).toFixed(1)} s later`}
+            text={`${seconds(now - checked)} later`}
             size={font}
           />
         </>

@@ -71,7 +71,7 @@ export function Stall({
 
 /** Draws the lock service as a booth with its lock, holder, and timer. The origin is its top center. */
 export function Booth({
-  facts: { service, hasTokens, hasServiceRestarted, isLab, tickets },
+  facts: { service, hasTokens, hasServiceRestarted, isLab },
   time,
   width,
   height,
@@ -83,8 +83,6 @@ export function Booth({
   const isTall = height > 150;
   // A learner who plays the service has to work out the next token.
   const hasNext = hasTokens && !isForChild && you !== "lock" && (isLab || holder === null);
-  // On a phone, the storage's verdict on a sale needs the room under the booth.
-  const hasRoom = isTall || tickets.length === 0;
   const [prop, size] = [isTall ? 46 : 30, isTall ? 15 : 13];
   return (
     <Server id="lock" x={-width / 2 - 4} y={-4} width={width + 8} height={height + 8}>
@@ -100,8 +98,15 @@ export function Booth({
       {nodeOf("lock")?.status === "paused" && (
         <Chip y={8} text="frozen" hue="cyan" look="solid" size={13} />
       )}
-      {hasServiceRestarted && !isDown && !isLab && you !== "lock" && hasRoom && (
-        <Chip y={isTall ? -14 : height + 12} text="crashed, restarted" hue="warning" size={13} />
+      {hasServiceRestarted && !isDown && !isLab && you !== "lock" && (
+        <Chip
+          y={isTall ? -14 : height + 13}
+          text={
+            isTall || !hasTokens ? "crashed, restarted" : `restarted · disk: ${service.savedToken}`
+          }
+          hue="warning"
+          size={13}
+        />
       )}
       {hasTokens &&
         isTall &&
@@ -154,10 +159,12 @@ interface PassengerProps extends Scene {
   readonly size: number;
   /** Whether the learner plays a node that can't see what this client is doing. */
   readonly isHidden: boolean;
+  /** Whether there is room for a speech bubble. */
+  readonly canSpeak: boolean;
 }
 
 /** Draws a client, with the padlock that they believe is theirs and their own view of its lease. */
-export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps) {
+export function Passenger({ facts, rider, time, size, isHidden, canSpeak }: PassengerProps) {
   const { isForChild, isChallenge, nodeOf, you } = useEnvironment();
   const { id, status, token, countdown, seat } = rider;
   if (isHidden)
@@ -222,7 +229,7 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
     !facts.pauses[id];
   const claim = id === facts.riders[0]?.id ? "It’s mine!" : "No, mine!";
   const protest = facts.tickets.at(-1)?.client === id ? "Scoot over!" : "You’re on my lap!";
-  const complaint = isDouble ? protest : isStuck && "Any day now…";
+  const complaint = isDouble ? protest : isStuck && size > 70 && "Any day now…";
   const words = isRival ? claim : canComplain && complaint;
   const isStale = token !== null && !facts.service.isDown && facts.service.holder !== id;
   // The final challenge puts a sticker in the area's top right corner, which must clear the client's face.
@@ -274,8 +281,8 @@ export function Passenger({ facts, rider, time, size, isHidden }: PassengerProps
           isDouble={isDouble}
         />
       )}
-      {words && size > 70 && (
-        <Bubble y={-0.52 * size} shift={14} text={words} hue="warning" size={17} />
+      {words && canSpeak && (
+        <Bubble y={-0.52 * size} shift={14} text={words} hue="warning" size={size > 70 ? 17 : 13} />
       )}
       {isStale && (
         <Explained

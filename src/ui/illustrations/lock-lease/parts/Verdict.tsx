@@ -17,12 +17,18 @@ export function Verdict({
       <Panel x={0} y={0} width={WIDTH} height={HEIGHT} hue={hue} />
       <Padlock x={38} y={34} size={40} token={token} />
       <Text x={90} y={41} text={["<", "=", ">"][1 + Math.sign(token - newest)]!} size={32} />
-      <Text x={146} y={15} text="seen before" size={13} />
+      <Text x={146} y={15} text={token > newest ? "fence was" : "fence"} size={13} />
       <Chip x={146} y={41} text={String(newest)} hue="ink" look="solid" size={18} />
       <Text
         x={WIDTH / 2}
         y={74}
-        text={isAccepted ? `${client} gets through` : "Old token blocked"}
+        text={
+          !isAccepted
+            ? `${client} is rejected`
+            : token > newest
+              ? `Fence rises to ${token}`
+              : `${client} gets through`
+        }
         hue={hue}
         size={19}
       />
