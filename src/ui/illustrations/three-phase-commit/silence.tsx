@@ -94,6 +94,8 @@ function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>)
   const isWide = width > 500;
   const [ground, shopHeight] = isWide ? [band - 26, 114] : [band - 12, 94];
   const [top, axis] = [36 * zoom, ground - 31];
+  // The envelope stops in front of the delay limit's pole.
+  const farthest = isSynchronous ? reachOf(LIMIT) * width - 19 * zoom : width;
   return (
     <>
       <ExampleTag x={4} y={16} anchor="start" size={13} />
@@ -133,7 +135,7 @@ function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>)
             )}
             <Emblem
               name={reach ? (isRight ? "envelope" : "snail") : "collision"}
-              x={(reach ? reach - 0.02 : 0.33) * width}
+              x={Math.min((reach ? reach - 0.02 : 0.33) * width, farthest)}
               y={axis - 26 * zoom}
               size={32 * zoom}
             />
@@ -170,7 +172,7 @@ function Picture({ facts: isSynchronous, width, height }: PictureProps<boolean>)
         size={14}
       />
       {isSynchronous && (
-        <At x={reachOf(LIMIT) * width + 10} y={34 + band + axis}>
+        <At x={reachOf(LIMIT) * width} y={34 + band + axis}>
           <path d={`M0 0 V${-52 * zoom}`} strokeWidth={5} style={{ stroke: color("blue") }} />
           <Chip
             x={-38 * zoom}

@@ -33,7 +33,7 @@ export function Plan(props: PictureProps<Street>) {
       {bandCrash > 0 &&
         restart(columns[2]! + (isNarrow ? 0 : 60), top + (isNarrow ? 34 : -38), band)}
       {coordinatorCrash > 0 &&
-        restart(desk[0] - (isNarrow ? 0 : 88), desk[1] - (isNarrow ? 9 : 52), coordinator)}
+        restart(desk[0] - (isNarrow ? 0 : 164), desk[1] - (isNarrow ? 9 : 60), coordinator)}
     </g>
   );
 }

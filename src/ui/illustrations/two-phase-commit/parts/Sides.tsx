@@ -2,6 +2,7 @@
 import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
 import { At, Chip, useEnvironment, type PictureProps } from "../../kit/index.ts";
 import { layoutOf } from "./layout.ts";
+import { sidesOf } from "./partition.ts";
 
 /** Returns the index of the first shop beyond the partition, or null if there is none or the learner can heal its wires. */
 export function useBorder({
@@ -36,7 +37,7 @@ export function Sides(props: PictureProps<Street>) {
   const border = useBorder(props);
   if (border === null || isForChild) return null;
   const { columns, top, shopHeight, shopWidth, isNarrow } = layoutOf(width, height);
-  const sides = needsMajority ? [[0, border] as const, [border, shops.length] as const] : [];
+  const sides = needsMajority ? sidesOf(shops, border) : [];
   return (
     <At y={top + shopHeight}>
       {!needsMajority && (
@@ -49,23 +50,17 @@ export function Sides(props: PictureProps<Street>) {
           size={13}
         />
       )}
-      {sides.map(([from, to]) => {
-        const [first, last] = [columns[from]!, columns[to - 1]!];
-        // A crashed shop can't reply, so it doesn't count toward a majority.
-        const running = shops.slice(from, to).filter(({ isDown }) => !isDown).length;
-        const isMajority = 2 * running > shops.length;
-        return (
-          <Chip
-            key={first}
-            x={(first + last) / 2}
-            y={isNarrow ? 39 : 44}
-            width={last - first + shopWidth}
-            text={`${running} of ${shops.length}: ${isMajority ? "majority" : "minority"}`}
-            hue={isMajority ? "good" : "warning"}
-            size={isNarrow ? 13 : 17}
-          />
-        );
-      })}
+      {sides.map(({ first, last, running, isMajority }) => (
+        <Chip
+          key={first}
+          x={(columns[first]! + columns[last]!) / 2}
+          y={isNarrow ? 39 : 44}
+          width={columns[last]! - columns[first]! + shopWidth}
+          text={`${running} of ${shops.length}: ${isMajority ? "majority" : "minority"}`}
+          hue={isMajority ? "good" : "warning"}
+          size={isNarrow ? 13 : 17}
+        />
+      ))}
     </At>
   );
 }

@@ -160,10 +160,12 @@ interface WindowProps {
   readonly isLab: boolean;
   /** Whether another shop shows a later transaction. */
   readonly isBehind?: boolean;
+  /** Whether its lock just made it refuse another client. */
+  readonly isInTheWay?: boolean;
 }
 
 /** Draws the goods, chained up while they're locked, and the participant's state. The origin is at the top center. */
-function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
+function Display({ shop, index, width, height, isLab, isBehind, isInTheWay }: WindowProps) {
   const { isForChild } = useEnvironment();
   const { tx, state, lock, locks, isDown, isMissing, isBlocked } = shop;
   const hue = isMissing || isBlocked ? "bad" : hueOfWord(state);
@@ -179,9 +181,12 @@ function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
   const word = isLab && isForChild && state === "committed" ? "done" : state;
   // A shop that is down takes no part in 3PC's termination protocol, so its state is only a memory.
   const isOutdated = isDown && meaning !== undefined && state !== "in doubt";
-  const tense = isOutdated && width > 160 && !isForChild ? "was " : "";
+  const tense = isOutdated && width > 160 && !isForChild && !isLab ? "was " : "";
   const usual = state === "free" ? (isMissing ? "not booked" : null) : tense + word;
-  const label = isBlocked ? (isForChild ? "stuck" : "blocked") : usual;
+  const status = isBlocked ? (isForChild ? "stuck" : "blocked") : usual;
+  // In the lab, the label also says which transaction the state belongs to.
+  const labLabel = isForChild ? (isBehind && !lock ? "old party" : status) : `T${tx} ${status}`;
+  const label = isLab && tx > 0 && status ? labLabel : status;
   return (
     <>
       <rect
@@ -221,6 +226,14 @@ function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
         />
       )}
       <At x={0.28 * width} y={lockY} scale={isLarge ? 1.35 : lock ? 1 : 0.72}>
+        {isInTheWay && (
+          <circle
+            cy={-2}
+            r={isLarge ? 26 : 23}
+            strokeWidth={2.5}
+            style={{ fill: tint("bad", 0.35), stroke: color("bad") }}
+          />
+        )}
         <Explained
           as={lock !== null && !meaning && "Lock: no other transaction can use this day"}
           forChild={lock !== null && "Padlock: this day is being saved"}
@@ -241,15 +254,6 @@ function Display({ shop, index, width, height, isLab, isBehind }: WindowProps) {
             size={isLarge ? 34 : 19}
           />
         </Explained>
-      )}
-      {isLab && tx > 0 && (!isForChild || (isBehind && !lock)) && (
-        <Chip
-          x={2 - width / 2}
-          y={13}
-          anchor="start"
-          text={isForChild ? (isLarge ? "old party" : "old") : `T${tx}`}
-          size={13}
-        />
       )}
       {isLab && locks > 1 && (
         <Chip x={width / 2} y={8} anchor="end" text={`+${locks - 1}`} hue="orange" size={13} />
@@ -277,10 +281,19 @@ interface StorefrontProps extends WindowProps {
   readonly hasCrashed?: boolean;
   /** Leaves out the log. */
   readonly isPlain?: boolean;
+  /** Keeps the timer and the crown on the roof, because there is no room above it. */
+  readonly isLow?: boolean;
 }
 
 /** Draws a shop with the origin at the top center of its roof. */
-export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: StorefrontProps) {
+export function Storefront({
+  time,
+  isHidden,
+  hasCrashed,
+  isPlain,
+  isLow,
+  ...props
+}: StorefrontProps) {
   const { shop, index, width, height, isLab } = props;
   const { you, isForChild, isPlanning, nodeOf } = useEnvironment();
   const isLarge = height > 140;
@@ -359,17 +372,25 @@ export function Storefront({ time, isHidden, hasCrashed, isPlain, ...props }: St
         size={isLarge ? 16 : 13}
       />
       {!isHidden && shop.lock && (
-        <At x={width / 2 - 10} y={isLarge ? 2 : -6}>
+        <At x={width / 2 - 10} y={isLarge ? 2 : isLow ? 13 : -6}>
           <Countdown id={shop.id} time={time} size={isLarge ? 30 : 20} />
         </At>
       )}
 
-      {!isHidden && shop.isBackup && (
+      {!isHidden && shop.isBackup && !(isLow && isDown) && (
         <Explained
           as="Backup coordinator: a participant that has taken over"
           forChild="Crown: this shop makes the calls now"
         >
-          <Crown x={0.14 * width - width / 2} y={isLarge ? -14 : -10} size={isLarge ? 44 : 30} />
+          {isLow ? (
+            <Crown x={12 - width / 2} y={roof / 2} size={22} />
+          ) : (
+            <Crown
+              x={(isLarge ? 0.14 : 0.17) * width - width / 2}
+              y={isLarge ? -14 : -10}
+              size={isLarge ? 44 : 30}
+            />
+          )}
         </Explained>
       )}
     </Clickable>

@@ -62,9 +62,9 @@ const NARROW_STRIP: Layout = {
   desk: [292, 2],
   deskWidth: 124,
   columns: [61, 180, 299],
-  top: 62,
+  top: 66,
   shopWidth: 108,
-  shopHeight: 106,
+  shopHeight: 103,
   isFull: false,
   isNarrow: true,
 };

@@ -2,6 +2,7 @@
 import type { Street, Tally } from "../../../../protocols/two-phase-commit/street.ts";
 import {
   At,
+  Chip,
   color,
   Panel,
   SCENERY,
@@ -15,9 +16,10 @@ import { Confetti } from "./Confetti.tsx";
 import { Decision } from "./Decision.tsx";
 import { useIsSabotage } from "./Guests.tsx";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
-import { Client, Clipboard, CutNotes, Desk, Visitor } from "./People.tsx";
+import { Client, Clipboard, CutNotes, Desk, SECOND_CLIENT, Visitor } from "./People.tsx";
+import { Rift, useRift } from "./Rift.tsx";
 import { Road } from "./Road.tsx";
-import { Sides, useBorder } from "./Sides.tsx";
+import { Sides } from "./Sides.tsx";
 import { Storefront } from "./Storefront.tsx";
 import { Wires } from "./Wires.tsx";
 
@@ -68,35 +70,6 @@ function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Stre
     );
 }
 
-/** Draws a crack across the lawn, above the shops that a partition separates from the coordinator. */
-function Rift(props: PictureProps<Street>) {
-  const { facts, width, height, deciding } = props;
-  const { isCut } = useEnvironment();
-  const border = useBorder(props);
-  const { desk, top, columns, isFull, isNarrow } = layoutOf(width, height);
-  const cuts = facts.shops.map(({ id }) => isCut("tm", id));
-  const isTotal = cuts.every(Boolean);
-  const joinsCrack = border !== null && cuts[0] !== cuts.at(-1);
-  // In a wide strip, the desk is next to the shops instead of above them.
-  const isShown = isFull ? isTotal || joinsCrack : isNarrow && joinsCrack;
-  if (!isShown || deciding !== null) return null;
-  const tooth = isFull ? 10 : 4;
-  const level = (desk[1] + DESK_HEIGHT + top) / 2 + 0.6 * tooth;
-  const from = joinsCrack
-    ? (columns[border - 1]! + columns[border]!) / 2 - (isNarrow ? 2.5 : 8)
-    : 0;
-  const step = ((cuts.at(-1) ? 1 : -1) * width) / 24;
-  const teeth = Math.ceil(((step > 0 ? width : 0) - from) / (2 * step));
-  const start = joinsCrack ? `M${from} ${top} L${from + step} ${level}` : `M0 ${level}`;
-  return (
-    <path
-      d={`${start} ${`l${step} ${-tooth} l${step} ${tooth} `.repeat(teeth)}`}
-      strokeWidth={4}
-      style={{ fill: "none", stroke: color("bad") }}
-    />
-  );
-}
-
 /** Frames the shops, which is all that the participants can see. */
 function View({ width, height }: PictureProps<Street>) {
   const { columns, top, shopWidth, isNarrow } = layoutOf(width, height);
@@ -108,13 +81,14 @@ function View({ width, height }: PictureProps<Street>) {
 }
 
 function Picture(given: PictureProps<Street>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, you, nodeOf } = useEnvironment();
   // A learner who is in doubt can't see the other nodes between decisions either.
   const isInDoubt = given.facts.shops.some(({ id, state }) => id === you && state === "in doubt");
   const props = isInDoubt ? { ...given, deciding: you } : given;
   const { facts, width, height, time, deciding } = props;
   const { columns, top, shopWidth, shopHeight, isFull, isNarrow } = layoutOf(width, height);
   const { tally } = facts;
+  const hasClipboardRoom = useRift(props)?.clipboard !== "none";
   const isSabotage = useIsSabotage(facts);
   const isNarrated = deciding === null && !facts.isLab;
   const isScene = isNarrated && you === null;
@@ -123,6 +97,8 @@ function Picture(given: PictureProps<Street>) {
   // At half height, the shops have room for their logs only if the picture is about them.
   const hasLogs = facts.showsLogs && (isFull || facts.marksView);
   const isPlain = isScene && !hasLogs && !isAttempting;
+  const isVisitorRefused =
+    isScene && isFull && nodeOf(SECOND_CLIENT)?.outcomes?.latest.text === "Refused";
   return (
     <>
       <Backdrop {...props} />
@@ -151,9 +127,10 @@ function Picture(given: PictureProps<Street>) {
       <Client {...props} />
       {isFull &&
         !(isScene && facts.isCareless) &&
+        hasClipboardRoom &&
         tally &&
         (deciding ?? tally.owner) === tally.owner && (
-          <At x={width - (isNarrow ? 62 : 96)} y={isNarrow ? 7 : 14}>
+          <At x={width - (isNarrow ? 61 : 96)} y={isNarrow ? 7 : 14}>
             <Clipboard tally={deciding ? { ...tally, verdict: null } : tally} isNarrow={isNarrow} />
           </At>
         )}
@@ -168,6 +145,8 @@ function Picture(given: PictureProps<Street>) {
             isLab={facts.isLab}
             isBehind={facts.shops.some(({ tx }) => tx > shop.tx)}
             isPlain={isPlain}
+            isLow={isNarrow && !isFull}
+            isInTheWay={isVisitorRefused && i === 0 && shop.lock !== null}
             hasCrashed={facts.crashed?.includes(shop.id) ?? false}
             isHidden={deciding !== null && deciding !== shop.id}
           />
@@ -176,6 +155,16 @@ function Picture(given: PictureProps<Street>) {
       {isFull && <Wires {...props} />}
       {isNarrated && <Airmail {...props} />}
       {isFull && <Visitor {...props} />}
+      {isVisitorRefused && facts.isDown && (
+        <Chip
+          x={width / 2}
+          y={top - (isNarrow ? 36 : 48)}
+          text={isForChild ? "Everyone is stuck!" : "Blocked: no one can book Monday"}
+          hue="bad"
+          look="solid"
+          size={isNarrow ? 13 : 22}
+        />
+      )}
       {isFull && facts.isLab && <CutNotes {...props} />}
       <Decision {...props} />
     </>
