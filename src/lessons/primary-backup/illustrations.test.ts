@@ -94,3 +94,19 @@ test("the filtered copies wait for the primary’s update", () => {
     facts: { isShipped: false },
   });
 });
+
+test.each([10, 59, 60, 100, 101, 240])(
+  "the toy’s upload waits out a %d ms delay exactly twice",
+  (ms) => {
+    const script = `set jitter off; set delay ${ms}ms; set workload off; latency c1-n1 100ms; at 1.4s client c1 write x Wedding`;
+    expect(figureOf(play(scenario, script, 2.6), "flood")).toMatchObject({
+      facts: [{ saved: 200_000 + 2_000 * ms }],
+    });
+  },
+);
+
+test("the final challenge’s picture knows how long each upload took", () => {
+  expect(figureOf(play(scenario, "3-what-it-costs.txt", 3.6), "mixed-modes")).toMatchObject({
+    facts: { waits: { Puppy: 200_000, Wedding: 400_000, Cake: 1_000_000 } },
+  });
+});

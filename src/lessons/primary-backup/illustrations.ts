@@ -28,9 +28,8 @@ const { defineMetric } = defineChecks<typeof logEvents, ReplicationMessage>();
 const servers = nodeSelectors<ServerContext, ServerDisk>(SERVER);
 const operators = nodeSelectors<OperatorContext, Partial<OperatorContext>>(OPERATOR);
 
-/** Most pictures have room for this many servers, photos per album, and writes. */
+/** Most pictures have room for this many servers and photos per album. */
 const MAX_SHOWN = 3;
-const MAX_HOPS = 12;
 const MAX_PINGS = 4;
 /** How many acknowledged photos the picture checks for losses, and how far back it searches a log for a new write. */
 const RECENT = 24;
@@ -101,12 +100,15 @@ export interface Albums {
   /** Whether the albums are closed, because the learner plays the operator and there's no primary. */
   readonly isClosed: boolean;
   readonly isLab: boolean;
+  /** In the final challenge, how long each acknowledged upload took. */
+  readonly waits?: Readonly<Record<string, Micros>>;
 }
 
 interface Upload {
   readonly client: NodeId;
   readonly op: number;
   readonly photo: string;
+  readonly wait: Micros;
   /** Its indexes in the logs that had it when it was acknowledged. A retry can give it more than one. */
   readonly indexes: readonly number[];
 }
@@ -120,7 +122,7 @@ interface Story extends Pick<Albums, "screens" | "watch"> {
 }
 
 /** Returns a new write's index in each log that has it. */
-const indexesOf = (world: World, client: NodeId, op: number): number[] =>
+export const indexesOf = (world: World, client: NodeId, op: number): number[] =>
   servers.all(world).flatMap((node) => {
     const end = logOf(node).slice(-RECENT);
     const i = end.findLastIndex((entry) => entry.client === client && entry.op === op);
@@ -183,7 +185,7 @@ const SIDES_RULES: Readonly<Record<string, string>> = {
   "semi-synchronous": "Semi-sync mode: wait for one backup",
   synchronous: "Sync mode: wait for both backups",
 };
-const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
+export const modeOf = ({ settings }: World) => settings.parameters["replication"]!;
 
 /** Changes the record of pings, unless the operator has given up on the first primary. */
 function withPings(story: Story, change: (pings: Watch["pings"]) => Watch["pings"]): Story {
@@ -236,7 +238,9 @@ function albumsOf(
         const began = story.screens[client]?.began ?? ended;
         const screen = { isUpload, isCover, photo: hasPhoto ? photo : null, outcome, began, ended };
         const added =
-          isUpload && isOk ? [{ client, op, photo, indexes: indexesOf(world, client, op) }] : [];
+          isUpload && isOk
+            ? [{ client, op, photo, wait: ended - began, indexes: indexesOf(world, client, op) }]
+            : [];
         return {
           ...story,
           screens: { ...story.screens, [client]: screen },
@@ -351,9 +355,20 @@ const roads: typeof albums = {
 const mixedModes: typeof albums = {
   ...albums,
   id: "mixed-modes",
+  figure(story, world): Illustration<Albums> {
+    const figure = albums.figure!(story, world) as Illustration<Albums>;
+    const waits = Object.fromEntries(story.uploads.map(({ photo, wait }) => [photo, wait]));
+    return { ...figure, title: "How many backups to wait for?", facts: { ...figure.facts, waits } };
+  },
+};
+
+/** The albums of two runs, which share one title. */
+const sameCrash: typeof albums = {
+  ...albums,
+  id: "same-crash",
   figure: (story, world): Illustration<Albums> => ({
     ...(albums.figure!(story, world) as Illustration<Albums>),
-    title: "How many backups to wait for?",
+    title: "The same crash, twice",
   }),
 };
 
@@ -366,89 +381,6 @@ const blindSpot: typeof albums = {
     title: "Is A dead?",
   }),
 };
-
-/** A message on a write's behalf. Times are simulated µs since the write began. */
-interface Hop {
-  readonly from: NodeId;
-  readonly to: NodeId;
-  readonly sent: Micros;
-  readonly arrived: Micros | null;
-}
-
-export interface Write {
-  readonly client: NodeId;
-  readonly op: number;
-  readonly photo: string;
-  readonly mode: string;
-  readonly began: Micros;
-  /** How long the request takes to reach the first server. */
-  readonly trip: Micros;
-  readonly hops: readonly Hop[];
-  /** When the client got its reply, and when a second server had the photo. */
-  readonly saved: Micros | null;
-  readonly copied: Micros | null;
-}
-
-/** Records each write's messages until the next write begins, and shows the latest `count` writes. */
-function waitsOf(id: string, count: number) {
-  const withLast = (all: readonly Write[], change: (last: Write) => Partial<Write>) =>
-    all.length === 0 ? all : all.with(-1, { ...all.at(-1)!, ...change(all.at(-1)!) });
-  type Passage = { readonly node: NodeId; readonly peer: NodeId; readonly time: Micros };
-  const leave = (all: readonly Write[], _: unknown, { node, peer, time }: Passage) =>
-    withLast(all, ({ hops, began }) => ({
-      hops: [...hops, { from: node, to: peer, sent: time - began, arrived: null }].slice(
-        0,
-        MAX_HOPS,
-      ),
-    }));
-  const arrive = (all: readonly Write[], _: unknown, { node, peer, time }: Passage) =>
-    withLast(all, ({ hops, began }) => {
-      const i = hops.findIndex(
-        (hop) => hop.from === peer && hop.to === node && hop.arrived === null,
-      );
-      return i < 0 ? {} : { hops: hops.with(i, { ...hops[i]!, arrived: time - began }) };
-    });
-  // A backup that hasn't received this write is confirming an earlier one.
-  const confirm: typeof leave = (all, message, event) =>
-    all.at(-1)?.hops.some(({ to, arrived }) => to === event.node && arrived !== null)
-      ? leave(all, message, event)
-      : all;
-  return defineMetric<readonly Write[]>({
-    id,
-    start: () => [],
-    on: {
-      call(all, { node: client, time: began, data: { op, operation } }, world) {
-        if (operation.f !== "write") return all;
-        const [photo, mode] = [formatValue(operation.value), modeOf(world)];
-        const trip = meanDelay(world, client, "n1");
-        const write = { client, op, photo, mode, began, trip, hops: [], saved: null, copied: null };
-        return [...all, write].slice(-count);
-      },
-      return: (all, { node, time, data: { op, outcome } }) =>
-        withLast(all, (last) =>
-          last.client === node && last.op === op && outcome === "ok"
-            ? { saved: time - last.began }
-            : {},
-        ),
-      send: { ClientRequest: leave, ClientReply: leave, Update: leave, UpdateAck: confirm },
-      deliver: { ClientRequest: arrive, ClientReply: arrive, Update: arrive, UpdateAck: arrive },
-    },
-    step(all, _, world) {
-      const last = all.at(-1);
-      return last?.copied === null && indexesOf(world, last.client, last.op).length > 1
-        ? withLast(all, ({ began }) => ({ copied: world.time - began }))
-        : all;
-    },
-    read: () => [],
-    figure: (writes): Illustration<readonly Write[]> => ({
-      type: "illustration",
-      name: "primary-backup/waits",
-      title:
-        writes.length > 1 ? "Each upload waits in a different way" : "Wait, or risk the photo?",
-      facts: writes,
-    }),
-  });
-}
 
 export interface Designs {
   readonly hasActive: boolean;
@@ -496,6 +428,7 @@ export const illustrations = [
   albums,
   roads,
   mixedModes,
+  sameCrash,
   blindSpot,
   albumsOf("epochs", { hasTags: true }),
   albumsOf("reports", { hasTags: true, isRolePlay: true }),
@@ -505,8 +438,6 @@ export const illustrations = [
   albumsOf("lab-albums", { isLab: true }),
   albumsOf("sides", { hasSides: true }),
   albumsOf("plug", { hasSides: true, hasPlug: true, slots: 4 }),
-  waitsOf("waits", MAX_SHOWN),
-  waitsOf("last-wait", 1),
   designsOf("passive", false),
   designsOf("active", true),
 ];

@@ -40,6 +40,7 @@ import { parameters, presetTexts, rules } from "./text.ts";
 import { illustrations } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 import { backupsIn, crashAfterTheAnswer, primaryIn } from "./presets.ts";
+import { waits } from "./waits.ts";
 
 const serverConfig: ServerConfig = {
   first: "n1",
@@ -81,9 +82,9 @@ const PORTRAIT: Readonly<Record<NodeId, Position>> = {
   n2: { x: 0.86, y: 0.76 },
 };
 
-/** Returns links on which a message between servers takes `delay` simulated µs, give or take a quarter. */
-function linksWith(delay: number): LessonScenario["links"] {
-  const spread = Math.round(delay / 4);
+/** Returns links on which a message between servers takes `delay` simulated µs. Jitter adds or subtracts up to a quarter. */
+function linksWith(delay: number, hasJitter: boolean): LessonScenario["links"] {
+  const spread = hasJitter ? Math.round(delay / 4) : 0;
   return (from, to) => {
     const kinds = [from.kind, to.kind];
     if (kinds.every((kind) => kind === "client")) return null;
@@ -105,7 +106,7 @@ const progress = clientsServed({
   served: ({ outcome, operation }) => outcome === "ok" || operation.f === "failover",
 });
 
-function clusterOf({ servers, delay = "160ms" }: Choices) {
+function clusterOf({ servers, delay = "160ms", jitter = "on" }: Choices) {
   const ids = Array.from({ length: numberOf(servers) }, (_, i) => `n${i + 1}`);
   const nodes: NodeSpec[] = [
     ...nodeGroup(ids, { kind: SERVER, behavior: server, config: serverConfig }),
@@ -120,7 +121,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
     nodes,
     layout,
     portrait: ids.length === 3 ? PORTRAIT : layout,
-    links: linksWith(numberOf(delay)),
+    links: linksWith(numberOf(delay), jitter === "on"),
     metrics: [
       recovery,
       availability("client", layout),
@@ -128,6 +129,7 @@ function clusterOf({ servers, delay = "160ms" }: Choices) {
       staleReads,
       primaries,
       ...illustrations,
+      ...waits,
     ],
   };
 }
@@ -195,6 +197,9 @@ export const scenario = lesson({
     "Synchronous: wait for both backups": "The keeper waits for both helpers",
     "Async mode: reply right away": "Who’s in charge of the album?",
     "Each log’s latest three writes": "The newest three photos in each album",
+    "The same crash, twice": "Owl falls asleep, two ways",
+    "Where should the backups go?": "Where should the helpers live?",
+    "The backups would stay dry": "The helpers stay dry",
     "holding its reply": "waiting",
     "reply held": "waiting",
     sealed: "counting",

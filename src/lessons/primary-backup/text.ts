@@ -113,6 +113,17 @@ export const parameters: readonly Parameter[] = [
     atStart: true,
     excludeFromSearch: true,
   },
+  {
+    id: "jitter",
+    label: "Delay variation",
+    help: "Whether each message between servers can be up to 25% faster or slower than the average.",
+    values: [
+      { value: "on", label: "On" },
+      { value: "off", label: "Off" },
+    ],
+    atStart: true,
+    excludeFromSearch: true,
+  },
 ];
 
 /** The text of each preset's button. */

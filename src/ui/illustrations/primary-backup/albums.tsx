@@ -1,13 +1,10 @@
 /** The lesson's main scene: three albums on shelves, the phones that use them, and the operator who watches them. */
 import type { Albums } from "../../../lessons/primary-backup/illustrations.ts";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
   Crown,
-  Panel,
-  Person,
   SCENERY,
   Scenery,
   Text,
@@ -21,11 +18,15 @@ import { Batch } from "./parts/Batch.tsx";
 import { Bin } from "./parts/Bin.tsx";
 import { Book, coverOf } from "./parts/Book.tsx";
 import { Client, Operator } from "./parts/People.tsx";
-import { Photo } from "./parts/Photo.tsx";
 import { Plan, PLANNED } from "./parts/Plan.tsx";
+import { Read } from "./parts/Read.tsx";
+import { Rejected } from "./parts/Rejected.tsx";
+import { rejectionsIn } from "./parts/rejections.ts";
+import { Rift } from "./parts/Rift.tsx";
 import { isImpatient, remarkOn } from "./parts/remark.ts";
 import { situationOf } from "./parts/situation.ts";
 import { isKnownLost, verdictOf } from "./parts/verdict.ts";
+import { averageOf, Waited } from "./parts/Waited.tsx";
 import { photoIn, Wire } from "./parts/Wire.tsx";
 
 const CLIENTS = ["c1", "c2"];
@@ -104,48 +105,6 @@ function isNews(message: Traveler, albums: Albums["albums"], all: readonly Trave
   return fate === "flying" && !recipient?.photos.some(({ photo }) => photo === photoIn(message));
 }
 
-interface ReadProps {
-  readonly photo: string;
-  readonly isStale: boolean;
-  /** The width of the space to the left of the album, and the height of a phone. */
-  readonly width: number;
-  readonly size: number;
-}
-
-/** Draws what Bob would get if he read from the backup on this row. */
-function Read({ photo, isStale, width, size }: ReadProps) {
-  const isWide = size > 90;
-  const [right, x] = [width - (isWide ? 50 : 22), width - (isWide ? 100 : 52)];
-  return (
-    <>
-      <Panel x={12} y={-size / 2 - 4} width={right - 12} height={size + 8} isDashed />
-      <Person
-        id="c2"
-        x={isWide ? 76 : 44}
-        y={-0.14 * size}
-        size={0.6 * size}
-        mood={isStale ? "worried" : "happy"}
-      />
-      <Text
-        x={isWide ? 76 : 46}
-        y={0.33 * size}
-        text={isWide ? "c2 would see" : "c2 gets"}
-        size={isWide ? 16 : 13}
-      />
-      <Photo x={x} y={-0.12 * size} photo={photo} size={0.64 * size} />
-      <Chip
-        x={x}
-        y={0.37 * size}
-        text={isStale ? "stale" : "fresh"}
-        hue={isStale ? "warning" : "good"}
-        look="solid"
-        size={isWide ? 16 : 13}
-      />
-      <Arrow from={[width - 4, 0]} to={[right + 3, 0]} hue="blue" isDashed />
-    </>
-  );
-}
-
 /** Returns the first slot in which the first two albums have different photos, or -1. */
 const clashIn = ([first, second]: Albums["albums"]): number =>
   first!.photos.findIndex(({ photo }, i) => (second?.photos[i]?.photo ?? photo) !== photo);
@@ -207,13 +166,32 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     ? alertOf(facts, operator?.status === "up" ? operator.view.caption : undefined)
     : null;
   const isOpen = deciding === null && !facts.isClosed;
+  const isReplaced = albums.some(({ isPrimary, epoch }) => isPrimary && epoch > 1);
+  // One rift stands for all the cut links when the first row is cut off from everyone below it.
+  const hasRift =
+    isTall &&
+    !isLab &&
+    you === null &&
+    ["n2", "n3", "op", "c2"].every((id) => isCutEitherWay("n1", id));
+  const rejections =
+    isTall && isOpen && !isLab
+      ? rejectionsIn(
+          albums,
+          known.filter((one) => isNews(one, albums, known)),
+        )
+      : [];
+  const isCalm = albums.every(({ id, isDown }) => !isDown && !isCutEitherWay("n1", id));
+  const average = isCalm && facts.waits ? averageOf(facts.waits) : null;
   const hasOperatorLabels =
     !isPlain && !callsOf("op").some(({ label }) => label.endsWith("is primary"));
   // A client's phone already shows a reply that has arrived. On a short or steep wire, a label would touch the phone.
   const isWorthNaming = ({ fate, label }: Traveler, isLevel: boolean) =>
     fate !== "arrived" && ((width > 500 && isLevel) || label === "done");
   const verdict = isOpen
-    ? (alert ?? (isLab || isForChild ? null : situationOf(facts, messages)) ?? verdictOf(facts))
+    ? (alert ??
+      average ??
+      (isLab || isForChild ? null : situationOf(facts, messages)) ??
+      verdictOf(facts))
     : screens["c2"]?.outcome === "fail"
       ? OUTAGE
       : CLOSED;
@@ -226,6 +204,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           style={{ fill: SCENERY.sand }}
         />
       )}
+      {hasRift && <Rift y={(row(0) + row(1)) / 2 - 2} width={width} />}
       {albums.map((album, i) => (
         <At key={album.id} x={left} y={row(i)}>
           <Book
@@ -264,7 +243,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const isDeleted =
           isTrusting && !isKept(screen.photo, isChallenge === true) && screen.outcome === "ok";
         const isRisky =
-          i === 0 && isDeleted && saved.some((one) => one.client === id && one.copies === 1);
+          i === 0 &&
+          isDeleted &&
+          !isReplaced &&
+          saved.some((one) => one.client === id && one.copies === 1);
         const remark =
           hasRoom &&
           screen &&
@@ -336,6 +318,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               );
             const isIdle = news.length === 0 && !a.isPrimary && !b.isPrimary;
             const isPlayable = isLab || actionOn({ type: "link", from: a.id, to: b.id }) !== null;
+            if (hasRift && i === 0) return null;
             if (isIdle && !isPlayable && !isCutEitherWay(a.id, b.id)) return null;
             return (
               <Wire
@@ -354,6 +337,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           })
           .toReversed(),
       )}
+      {rejections.map(({ index, photo }) => (
+        <At key={index} x={right + (width > 500 ? 36 : 24)} y={row(index) + 0.26 * book.height}>
+          <Rejected photo={photo} size={width > 500 ? 54 : 30} />
+        </At>
+      ))}
+      {facts.waits && isTall && !isPlanning && (
+        <At x={left} y={row(0)}>
+          <Waited album={albums[0]!} waits={facts.waits} {...book} />
+        </At>
+      )}
       {isOpen && isTall && !isLab && !isPlanning && (
         <At x={right + (width > 500 ? 78 : 23)} y={width > 500 ? row(0) - 26 : 15}>
           <Batch album={albums[0]!} time={time} isWide={width > 500} />
@@ -367,6 +360,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           const isInTheWay = j === 0 && isCrossed && !isCutEitherWay(id, album.id);
           const isWatched = id === "op" && album.isPrimary && !isInTheWay;
           const isNeeded = isLab && (album.isPrimary || isCutEitherWay(id, album.id));
+          if (hasRift && j === 0 && id === "op") return null;
           if (calls.length === 0 && !isWatched && !isNeeded) return null;
           return (
             <Wire

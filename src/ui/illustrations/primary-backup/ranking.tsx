@@ -20,7 +20,7 @@ import { Photo } from "./parts/Photo.tsx";
 const rivalsIn = ({ albums }: Albums) => albums.filter(({ isPrimary }) => isPrimary);
 
 /** Draws an open album around the origin. */
-function Pages({ isWinner }: { readonly isWinner: boolean }) {
+function Pages() {
   return (
     <g strokeWidth={1.5} style={{ stroke: EDGE }}>
       <rect
@@ -29,7 +29,7 @@ function Pages({ isWinner }: { readonly isWinner: boolean }) {
         width={352}
         height={144}
         rx={8}
-        style={{ fill: tint(isWinner ? "orange" : "gray", 0.4) }}
+        style={{ fill: tint("orange", 0.4) }}
       />
       <rect x={-116} y={-68} width={288} height={136} rx={4} style={{ fill: SCENERY.paper }} />
       {[-48, -16, 16, 48].map((y) => (
@@ -63,7 +63,7 @@ function Picture({ facts, width, height }: PictureProps<Albums>) {
           y={height * (0.255 + 0.49 * row)}
           scale={isWide ? 1.45 : 1}
         >
-          <Pages isWinner={synced === newest} />
+          <Pages />
           {isWide && <Uploader id={id === "n1" ? "c1" : "c2"} isWinner={synced === newest} />}
           <Text x={-144} text={id} size={32} />
           {synced === newest && <Emblem name="trophy" x={-144} y={-40} size={38} />}
@@ -83,7 +83,7 @@ function Picture({ facts, width, height }: PictureProps<Albums>) {
             x={28}
             y={54}
             text={`${photos.length} writes, synced in epoch ${synced}: ${synced === newest ? "wins" : "loses"}`}
-            hue={synced === newest ? "good" : "gray"}
+            hue={synced === newest ? "good" : "bad"}
             size={15}
           />
         </At>

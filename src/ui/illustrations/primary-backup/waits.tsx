@@ -1,5 +1,5 @@
 /** A timeline for each write: how long the client waits, when each server gets the photo, and how long it has only one copy. */
-import type { Write } from "../../../lessons/primary-backup/illustrations.ts";
+import type { Write } from "../../../lessons/primary-backup/waits.ts";
 import {
   Arrow,
   At,
@@ -7,7 +7,6 @@ import {
   color,
   Explained,
   FAINT,
-  Handle,
   Head,
   SCENERY,
   Scenery,
@@ -30,12 +29,12 @@ const PROMISES = [
   { text: "survives 1 crash", hue: "good" },
   { text: "survives 2 crashes", hue: "good" },
 ] as const;
-/** The time that a timeline covers, in simulated µs. A single write gets a closer view. */
-const SPANS = { several: 1_050_000, single: 850_000 };
+/** The time that a timeline covers, in simulated µs. */
+const SPAN = 1_050_000;
 /** How long a client waits before looking impatient. */
 const BRIEF = 395_000;
 /** How long a client waits before dozing off. */
-const PATIENCE = 800_000;
+const DROWSY = 800_000;
 /** `title`, `bar`, and `shelf` are the distances of a write's words, timeline, and photos from its top. `tag` is the width of a server's name. */
 const WIDE = { margin: 62, title: 20, bar: 48, shelf: 110, photo: 44, tag: 22, size: 18 };
 const NARROW = { margin: 38, title: 12, bar: 32, shelf: 69, photo: 30, tag: 19, size: 13 };
@@ -43,7 +42,7 @@ const NARROW = { margin: 38, title: 12, bar: 32, shelf: 69, photo: 30, tag: 19, 
 const seconds = (micros: number) => `${(micros / 1e6).toFixed(2).replace(/0$/, "")} s`;
 
 function moodOf(waited: number, isSaved: boolean) {
-  if (waited > PATIENCE) return "asleep";
+  if (waited > DROWSY) return "asleep";
   return isSaved && waited < BRIEF ? "happy" : "neutral";
 }
 
@@ -55,18 +54,11 @@ const arrivalsOf = ({ hops, client }: Write) =>
     .filter((one, _, all) => one === all.find(({ to }) => to === one.to));
 
 function Picture({ facts: writes, width, height, time }: PictureProps<readonly Write[]>) {
-  const { isForChild, dialFor } = useEnvironment();
-  const [isWide, isTall] = [width > 500, height > 200];
-  const layout = isWide ? WIDE : NARROW;
-  const { margin, title, bar, photo: side, tag, size } = layout;
-  // On a phone, the toy has room to hang its photos clear of the confirmation's arrow.
-  const shelf = layout.shelf + (!isWide && !isTall && height > 130 ? 18 : 0);
-  const last = writes.at(-1);
-  // Only a primary that waits for a backup sends its update as soon as the request arrives.
-  const dial = last?.mode === "semi-synchronous" ? dialFor("set delay") : null;
-  const row = isTall ? height / 3 : height;
-  const span = isTall ? SPANS.several : SPANS.single;
-  const xOf = (at: number) => margin + (Math.min(at, span) / span) * (width - margin - 20);
+  const { isForChild } = useEnvironment();
+  const isWide = width > 500;
+  const { margin, title, bar, shelf, photo: side, tag, size } = isWide ? WIDE : NARROW;
+  const row = height / 3;
+  const xOf = (at: number) => margin + (Math.min(at, SPAN) / SPAN) * (width - margin - 20);
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
@@ -103,7 +95,7 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
               x={margin}
               y={title}
               anchor="start"
-              text={`${isTall ? `${name}: ` : ""}${client} waits${isForChild ? "" : ` ${seconds(waited)}`}`}
+              text={`${name}: ${client} waits${isForChild ? "" : ` ${seconds(waited)}`}`}
               size={size}
             />
             <Arrow from={[margin, bar]} to={[width - 10, bar]} width={1.5} />
@@ -117,10 +109,10 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
                 size={13}
               />
             )}
-            {saved !== null && (isWide || (isTall && i > 0)) && !isForChild && (
+            {saved !== null && !isForChild && (
               <Chip
                 x={width - 10}
-                y={isWide ? title - 2 : shelf + 20}
+                y={isWide ? title - 2 : shelf + 26}
                 anchor="end"
                 {...PROMISES[backups]!}
                 size={isWide ? 16 : 13}
@@ -201,27 +193,6 @@ function Picture({ facts: writes, width, height, time }: PictureProps<readonly W
           </At>
         );
       })}
-      {dial && last && (
-        <>
-          <path
-            d={`M${xOf(last.trip)} ${height - 15} H${xOf(last.trip + dial.value)}`}
-            strokeWidth={7}
-            style={{ stroke: color("blue") }}
-          />
-          <Text
-            x={xOf(last.trip + dial.stops.at(-1)!) + 18}
-            y={height - 15}
-            anchor="start"
-            text={
-              isForChild
-                ? "travel time"
-                : `delay: ${dial.format(dial.value)} = ${Math.round(dial.value / 1000) / 1000} s`
-            }
-            hue="blue"
-          />
-          <Handle setting="set delay" at={(delay) => [xOf(last.trip + delay), height - 15]} />
-        </>
-      )}
     </>
   );
 }
@@ -230,9 +201,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 170],
-    [360, 150],
-    [360, 115],
   ],
   describe: ({ facts }) =>
     facts
