@@ -1,10 +1,10 @@
 /** Writes the sentences of an exercise's move log. Each one says what the learner did, and starts with “You.” */
 import type { Exercise } from "../../../lessons/catalog/lesson-scenes.ts";
-import { listOf } from "../../../sim/text/plural.ts";
 import type { TraceRow } from "../../../worker/messages/frame.ts";
 import type { Manifest } from "../../../worker/messages/manifest.ts";
 import { namesAt } from "../../../worker/messages/names.ts";
 import type { Move } from "../../store/exercise-retry.ts";
+import { describeSides } from "./describe-sides.ts";
 
 export interface MoveContext {
   /** The lesson's text shows which names take an article. */
@@ -48,11 +48,13 @@ function describeAction(line: string, context: MoveContext): string | undefined 
   const [from = "", to = ""] = subject.split(/[->]/).map(name);
   const link = subject.includes(">") ? `from ${from} to ${to}` : `between ${from} and ${to}`;
   const sides = (): string =>
-    words
-      .join(" ")
-      .split(" | ")
-      .map((side) => listOf(side.split(" ").map(name)))
-      .join(" from ");
+    describeSides(
+      words
+        .join(" ")
+        .split(" | ")
+        .map((side) => side.split(" ").map(name)),
+      manifest.nodes.length,
+    );
   switch (verb) {
     case "crash":
     case "restart":
