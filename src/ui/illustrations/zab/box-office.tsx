@@ -22,7 +22,7 @@ import { Booth } from "./parts/Booth.tsx";
 import { Conflict } from "./parts/Conflict.tsx";
 import { Customer } from "./parts/Customer.tsx";
 import { FrontRow } from "./parts/FrontRow.tsx";
-import { Handovers } from "./parts/Handovers.tsx";
+import { Handovers, isCopying } from "./parts/Handovers.tsx";
 import { Losses } from "./parts/Losses.tsx";
 import { isPassedOver } from "./parts/passed-over.ts";
 import { isHiddenFrom, isUninformed } from "./parts/secrets.ts";
@@ -315,7 +315,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           )}
         </At>
       ))}
-      {focus === "conflict" && (
+      {/* The arrow of a copy takes the place of the circle. */}
+      {focus === "conflict" && !shown.some(isCopying) && (
         <Conflict {...{ booths, xOf, top, seats }} width={booth[0]} height={booth[1]} />
       )}
       {hasHall && isWide && !isLab && deciding === null && (

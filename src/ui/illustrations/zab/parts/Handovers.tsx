@@ -10,14 +10,17 @@ interface HandoversProps {
   readonly width: number;
 }
 
+/** Returns whether a message is a leader's history, or its acknowledgment, in flight. */
+export const isCopying = ({ fate, label }: Traveler): boolean =>
+  fate === "flying" && /^cop(y|ied)/.test(label);
+
 /** Draws an arrow from one stack to its neighbor while a leader's whole history is being copied there. */
 export function Handovers({ booths, messages, xOf, y, width }: HandoversProps) {
   const { isForChild } = useEnvironment();
   return booths.slice(1).map(({ id }, i) => {
     const pair = [booths[i]!.id, id];
     const copy = messages.find(
-      ({ from, to, fate, label }) =>
-        fate === "flying" && /^cop(y|ied)/.test(label) && pair.includes(from) && pair.includes(to),
+      (one) => isCopying(one) && pair.includes(one.from) && pair.includes(one.to),
     );
     if (!copy) return null;
     const receiver = copy.label.startsWith("copied") ? copy.from : copy.to;
