@@ -1,7 +1,7 @@
 /** Tests the pictures' facts at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Crowd, Hall, Sorting } from "../../protocols/sharding/crowds.ts";
+import type { Crowd, Hall, Lobby, Sorting } from "../../protocols/sharding/crowds.ts";
 import type { Depot, Indexes } from "../../protocols/sharding/depot.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -105,4 +105,18 @@ test.each([
 ])("the title of %s says whether the fence is missing", (run, isBug) => {
   const { title } = figureOf(play(scenario, `${run}.txt`, 2.4), "handover") as Illustration<Depot>;
   expect(title.startsWith("Bug: no fence")).toBe(isBug);
+});
+
+test.each([2.11, 7.11])("at %d s, each shard’s bars add up to its percentage", (seconds) => {
+  const { bars, counters } = factsAt<Crowd>("8-you-are-on-call", seconds, "on-tv");
+  for (const { id, percent } of counters) {
+    const own = bars.filter(({ owner }) => owner === id);
+    expect(Math.abs(own.reduce((total, bar) => total + bar.percent, -percent))).toBeLessThan(1);
+  }
+});
+
+test("the lab’s picture counts the same reads as the lesson’s", () => {
+  const percentsIn = (id: string) =>
+    factsAt<Crowd | Lobby>("2-hot-range", 6.5, id).counters.map(({ percent }) => percent);
+  expect(percentsIn("lobby")).toEqual(percentsIn("crowd"));
 });

@@ -10,7 +10,7 @@ import {
 } from "#sdk";
 import { sum } from "./balancer.ts";
 import { countersIn, MAX_COUNTERS, type Counter } from "./depot.ts";
-import { capacity, capacityOf, type Loads } from "./metrics.ts";
+import { capacity, capacityOf, withKeys, type Loads } from "./metrics.ts";
 import { formatRange, rangeAt, slotOf, SLOTS, type RangeMap } from "./ranges.ts";
 import { directoryIn, mapIn, shards } from "./selectors.ts";
 import { HOT_KEY, SALTS, SCANNED, type Web } from "./web.ts";
@@ -46,7 +46,7 @@ function pandaOwners(world: World, traffic = world.settings.parameters["traffic"
 export interface Crowd {
   readonly counters: readonly (Counter & { readonly percent: number; readonly pandas: number })[];
   readonly map: RangeMap;
-  /** The latest batch of reads, over equal parts of the key space. */
+  /** The reads behind the percentages, over equal parts of the key space. */
   readonly bars: readonly { readonly percent: number; readonly owner: NodeId }[];
   /** The move that the directory has ordered. */
   readonly move: string | null;
@@ -59,14 +59,18 @@ export interface Crowd {
   readonly limit?: number | undefined;
 }
 
-function barsOf(keys: readonly number[], world: World): Crowd["bars"] {
+function barsOf(perKey: Loads["perKey"], world: World): Crowd["bars"] {
   const map = mapIn(world);
-  const slots = keys.map((key) => slotOf(key, world.settings)).toSorted((a, b) => a - b);
+  const counts = Array.from({ length: SLOTS }, () => 0);
+  for (const [key, count] of Object.entries(perKey))
+    counts[slotOf(Number(key), world.settings)]! += count;
+  const total = sum(counts) || 1;
   return Array.from({ length: SLOTS / BAR }, (_, i) => {
-    const reads = slots.filter((slot) => Math.floor(slot / BAR) === i);
+    const reads = counts.slice(i * BAR, (i + 1) * BAR);
+    const all = sum(reads);
     // A bar that spans two ranges belongs to the one that gets most of its reads.
-    const owner = rangeAt(map, reads[Math.floor(reads.length / 2)] ?? i * BAR)?.owner ?? "";
-    return { percent: (100 * reads.length) / (slots.length || 1), owner };
+    const median = reads.findIndex((_count, n) => 2 * sum(reads.slice(0, n + 1)) >= all);
+    return { percent: (100 * all) / total, owner: rangeAt(map, i * BAR + median)?.owner ?? "" };
   });
 }
 
@@ -90,6 +94,8 @@ function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
   const percents = roundTogether(counters.map(({ id }) => percentOf(asked, id)));
   const { traffic, placement } = world.settings.parameters;
   const { keys } = loads.latest;
+  // A hot spot that keeps moving would leave a smear, so its chart shows only the latest batch.
+  const isMoving = traffic === "newest" && placement !== "hash";
   return {
     type: "illustration",
     name: "sharding/crowd",
@@ -101,7 +107,7 @@ function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
         pandas: holders.filter((id) => id === counter.id).length,
       })),
       map: mapIn(world).slice(0, MAX_RANGES),
-      bars: barsOf(keys, world),
+      bars: barsOf(isMoving ? withKeys({}, keys) : loads.perKey, world),
       isHashed: placement === "hash",
       newest: traffic === "newest" && keys.length > 0 ? Math.max(...keys) : undefined,
       cause: traffic === "hot-range" ? "storm" : holders.length > 0 ? "panda" : null,
@@ -111,7 +117,7 @@ function crowdIn(loads: Loads, world: World): Illustration<Crowd> {
 }
 
 export interface Lobby extends Omit<Crowd, "counters" | "cause"> {
-  /** Each shard's percentage of the latest batch. A hot one got more than twice its fair share. */
+  /** Each shard's percentage of the reads. A hot one got more than twice its fair share. */
   readonly counters: readonly (Counter & { readonly percent: number; readonly isHot: boolean })[];
   /** Whether any of the reads that ended most recently failed. */
   readonly isFailing: boolean;
@@ -120,30 +126,29 @@ export interface Lobby extends Omit<Crowd, "counters" | "cause"> {
 /** Batches are sent once per second, so an older one means that the reads have stopped. */
 const MAX_BATCH_AGE = 1.5 * SECOND;
 
-/** Shows the lab's whole cluster with the latest batch of reads. */
-function lobbyIn({ latest, tallies }: Loads, world: World): Illustration<Lobby> | null {
+/** Shows the lab's whole cluster with the same reads that its gauge counts. */
+function lobbyIn(loads: Loads, world: World): Illustration<Lobby> | null {
   if (shards.all(world).length > MAX_COUNTERS) return null;
   const { parameters } = world.settings;
-  const keys = world.time - latest.at > MAX_BATCH_AGE ? [] : latest.keys;
-  const owners = keys.map((key) => ownerOf(key, world));
+  const hasStopped = world.time - loads.latest.at > MAX_BATCH_AGE;
   const counters = countersIn(world);
-  const reads = counters.map(({ id }) => owners.filter((owner) => owner === id).length);
-  const percents = roundTogether(reads.map((count) => (100 * count) / (keys.length || 1)));
+  const exact = counters.map(({ id }) => (hasStopped ? 0 : percentOf(loads, id)));
+  const percents = roundTogether(exact);
   return {
     type: "illustration",
     name: "sharding/lobby",
-    title: "Where did the last second’s reads go?",
+    title: "Who gets the reads?",
     facts: {
       counters: counters.map((counter, i) => ({
         ...counter,
         percent: percents[i]!,
-        isHot: reads[i]! > 2 * numberOf(parameters["reads"]),
+        isHot: exact[i]! > 2 * (100 / counters.length),
       })),
       map: mapIn(world),
-      bars: barsOf(keys, world),
+      bars: barsOf(hasStopped ? {} : loads.perKey, world),
       move: moveIn(world),
       isHashed: parameters["placement"] === "hash",
-      isFailing: tallies.slice(-2).some(({ failed }) => failed > 0),
+      isFailing: loads.tallies.slice(-2).some(({ failed }) => failed > 0),
     },
   };
 }

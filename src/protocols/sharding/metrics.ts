@@ -53,6 +53,8 @@ export interface Loads {
    * them next. After a move or a change of traffic, counting starts again with the next batch.
    */
   readonly reads: Readonly<Record<NodeId, number>>;
+  /** How many times each key was requested in the same batches, without retries. */
+  readonly perKey: Readonly<Record<number, number>>;
   /** The first and the latest batch that `reads` covers. */
   readonly first: number;
   readonly batch: number;
@@ -75,6 +77,13 @@ const most = ({ reads }: Loads) => Math.max(0, ...Object.values(reads));
 function withReads(loads: Loads, shard: NodeId, batch: number, count: number): Loads {
   if (batch < loads.first || count === 0) return loads;
   return { ...loads, reads: { ...loads.reads, [shard]: (loads.reads[shard] ?? 0) + count } };
+}
+
+/** Returns the counts with one more read of each of these keys. */
+export function withKeys(counts: Loads["perKey"], keys: readonly number[]): Loads["perKey"] {
+  const perKey = { ...counts };
+  for (const key of keys) perKey[key] = (perKey[key] ?? 0) + 1;
+  return perKey;
 }
 
 function withTally(tallies: readonly Tally[], time: Micros, answered: number, failed: number) {
@@ -131,6 +140,7 @@ export const capacity = defineMetric<Loads>({
   id: "capacity",
   start: () => ({
     reads: {},
+    perKey: {},
     first: 0,
     batch: 0,
     latest: { keys: [], at: 0 },
@@ -161,7 +171,12 @@ export const capacity = defineMetric<Loads>({
           const { parameters } = world.settings;
           const traffic = `${parameters["traffic"]} ${parameters["hot-share"]}`;
           const restarts = loads.moved || traffic !== loads.traffic;
-          const fresh = restarts && { reads: {}, first: batch, fault: faultAtStart(world) };
+          const fresh = restarts && {
+            reads: {},
+            perKey: {},
+            first: batch,
+            fault: faultAtStart(world),
+          };
           loads = {
             ...loads,
             ...fresh,
@@ -172,7 +187,11 @@ export const capacity = defineMetric<Loads>({
           };
         }
         if (time === loads.latest.at && shards.all(world).length <= MAX_SAMPLED_SHARDS)
-          loads = { ...loads, latest: { keys: [...loads.latest.keys, ...keys], at: time } };
+          loads = {
+            ...loads,
+            perKey: withKeys(loads.perKey, keys),
+            latest: { keys: [...loads.latest.keys, ...keys], at: time },
+          };
         return withReads(loads, peer, batch, keys.length);
       },
     },

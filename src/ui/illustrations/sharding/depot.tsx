@@ -21,7 +21,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { Booth, hueOfShard, isAside, Card, Ranges, Room, Stock } from "./parts/Booth.tsx";
-import { outcomeOf, verdictOn } from "./parts/dinner.ts";
+import { knowsPandaOwner, outcomeOf, verdictOn } from "./parts/dinner.ts";
 import { Islands } from "./parts/Islands.tsx";
 import { Signpost } from "./parts/Signpost.tsx";
 
@@ -192,14 +192,16 @@ function Picture(props: PictureProps<Depot>) {
   const isPair = facts.counters.length === 2;
   // The directory repeats its order until the move ends, which would only distract from a decision.
   const messages = props.messages.filter(({ from }) => !deciding || from !== "dir");
+  const isUnanswered = messages.some(({ to, fate }) => to === "dir" && fate === "lost");
   const isStranded = isPair
     ? facts.panda.dinner === null && isCutEitherWay("s2", "s3")
-    : messages.some(({ to, fate }) => to === "dir" && fate === "lost");
+    : isUnanswered && !knowsPandaOwner(facts.cache);
   const panda = { ...facts.panda, isStranded };
   // The client learns a second range only after the old owner has refused her write.
   const isRerouted = isPair && facts.cache.length > 1;
   const isFoundWithoutDirectory =
     nodeOf("dir")?.status === "crashed" &&
+    !isUnanswered &&
     messages.some(({ label, fate }) => label.startsWith("420 = ") && fate === "arrived");
   const outcome = outcomeOf(panda, isRerouted || isFoundWithoutDirectory);
   const isHungry = outcome === "bad";
@@ -209,7 +211,7 @@ function Picture(props: PictureProps<Depot>) {
       ? width / 2 + (i - 0.5) * (width - boothWidth - (isWide ? 32 : 6))
       : (width * (i + 0.5)) / 4;
   const hasRoomForStock = ({ ranges, rows }: Counter) =>
-    isPair ? isWide : ranges.length + rows.length < 3;
+    isPair ? isWide : ranges.length + rows.length < 4;
   const floor = booth + 12;
   const mapHeight = isWide ? 158 : 134;
   const [dirX, aliceX] = [directory / 2 + (isForChild ? 17 : 8), width / 2 - 4];

@@ -193,6 +193,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const { id, percent, hot } = facts.busiest;
   const decimals = percent < 15 ? 1 : 0;
   const holders = facts.shards.filter(({ hasPanda }) => hasPanda);
+  const hasPanda = holders.some((one) => one.id === id);
   const isSalted = holders.length > 1;
   const isStuck = isJammed(facts);
   const outcome = isStuck ? "bad" : isSalted ? "good" : undefined;
@@ -219,17 +220,25 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
       </At>
       <At y={wall + 10}>
         <Booth
-          id={holders.some((one) => one.id === id) ? "s2" : "s1"}
+          id={hasPanda ? "s2" : "s1"}
           name="Busiest"
           x={8 + booth / 2}
           y={4}
           width={booth}
           height={track - 16}
         >
-          {hot >= 0.5 && (
+          {hasPanda ? (
             <At y={isWide ? 42 : 19}>
               <PandaFace size={isWide ? 66 : 38} isCrying={isStuck} />
             </At>
+          ) : (
+            <Person
+              look={extraLook(facts.shards.findIndex((one) => one.id === id))}
+              mood="worried"
+              shirt={hueOfShard("s1")}
+              y={track - 53 - 0.3 * booth}
+              size={0.6 * booth}
+            />
           )}
         </Booth>
         {isSalted && (

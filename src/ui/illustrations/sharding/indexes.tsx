@@ -81,13 +81,22 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
             >
               {rows.slice(0, 2).map(({ key, city }, n) => (
                 <At key={key} y={step * (n + 0.7)} opacity={isSought(key, city) ? 1 : QUIET}>
-                  <Card
-                    text={`${key} ${city}`}
-                    width={inner}
-                    height={step - 4}
-                    hue={isSought(key, city) ? "lime" : undefined}
-                    size={size}
-                  />
+                  <Explained
+                    as={
+                      isSought(key, city) &&
+                      (isWrite
+                        ? "Orange row: the package that Alice is updating"
+                        : "Orange row: a package in the city that Alice asks about")
+                    }
+                  >
+                    <Card
+                      text={`${key} ${city}`}
+                      width={inner}
+                      height={step - 4}
+                      hue={isSought(key, city) ? "orange" : undefined}
+                      size={size}
+                    />
+                  </Explained>
                   {key === PANDA && isWide && <Emblem name="panda" x={10 - inner / 2} size={28} />}
                 </At>
               ))}

@@ -224,6 +224,6 @@ export default {
     [370, 330],
   ],
   describe: ({ facts }) =>
-    `Shares of the latest reads: ${facts.counters.map(({ id, percent }) => `${id} ${percent}%`).join(", ")}.`,
+    `Shares of the reads: ${facts.counters.map(({ id, percent }) => `${id} ${percent}%`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Lobby>;

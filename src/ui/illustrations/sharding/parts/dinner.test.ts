@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { outcomeOf } from "./dinner.ts";
+import { knowsPandaOwner, outcomeOf } from "./dinner.ts";
 
 const FED = { city: "Lima", isSaved: true, dinner: "Lima" };
 
@@ -11,4 +11,11 @@ test.each([
   ["an unreachable row", { ...FED, isStranded: true }, true, "bad"],
 ])("%s gets the right outcome", (_, panda, wasAtRisk, expected) => {
   expect(outcomeOf(panda, wasAtRisk)).toBe(expected);
+});
+
+test.each([
+  ["250–499", true],
+  ["75–249", false],
+])("a cache with %s can find the panda: %s", (range, expected) => {
+  expect(knowsPandaOwner([{ range, owner: "s2" }])).toBe(expected);
 });

@@ -1,8 +1,16 @@
 /** These functions decide whether a picture presents the panda's dinner as a success or a failure. */
-import type { Panda } from "../../../../protocols/sharding/depot.ts";
+import type { Depot, Panda } from "../../../../protocols/sharding/depot.ts";
+import { PANDA } from "./index-writes.ts";
 
 /** A stranded panda's row is out of reach until a fault is repaired. */
 export type Plight = Panda & { readonly isStranded?: boolean };
+
+/** Returns whether the client can find the panda's row without the directory. */
+export const knowsPandaOwner = (cache: Depot["cache"]): boolean =>
+  cache.some(({ range }) => {
+    const [low = 0, high = low] = range.split("–").map(Number);
+    return low <= Number(PANDA) && Number(PANDA) <= high;
+  });
 
 /** Says whether the panda will be fed. */
 export function verdictOn({ city, isSaved, dinner, isStranded }: Plight) {
