@@ -80,8 +80,8 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
   const isAlone = Object.values(trips).filter(({ fate }) => fate === "traveling").length <= 1;
   const font = isWide ? 19 : 13;
   const noun = facts.messages === 1 ? "message" : "messages";
-  const goal = facts.goal ? `${isWide ? "\n" : " "}(goal: ${facts.goal})` : "";
-  const total = `${facts.messages} ${isWide && !goal ? `Election\n${noun}` : noun}${goal}`;
+  const goal = facts.goal ? `\n(goal: ${facts.goal})` : "";
+  const total = `${facts.messages} Election${isWide ? "\n" : " "}${noun}${goal}`;
   const ballot = isForChild ? "card" : "ID";
   const lost = members.find(({ id }) => trips[id]?.fate === "lost");
   const isWhole = members.every(({ state }) => state !== "down");
@@ -205,6 +205,8 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
         })}
       {members.map((member, i) => {
         const [x, y] = placeOf(i);
+        // Dots are too close together to wear a crown, so it goes just outside the ring.
+        const [outX, outY] = placeOf(i, -seat - 13);
         return (
           <At key={member.id} x={x} y={y}>
             <Seat
@@ -212,6 +214,7 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
               radius={seat}
               side={x < cx - 1 ? -1 : 1}
               marksParticipant
+              crownAt={isCrowd ? [outX - x, outY - y] : undefined}
               isHidden={viewer !== null && viewer !== member.id}
             />
           </At>
@@ -258,7 +261,7 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
         <>
           <Text
             x={isWide ? 102 : width - 8}
-            y={isWide ? 208 : 18}
+            y={isWide ? 208 : goal ? 24 : 18}
             anchor={isWide ? "middle" : "end"}
             text={total}
             size={isWide ? font + 3 : 13}

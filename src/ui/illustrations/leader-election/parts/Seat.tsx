@@ -11,6 +11,7 @@ import {
   Text,
   tint,
   useEnvironment,
+  type Point,
 } from "../../kit/index.ts";
 import { hueOfRank, mascotOf } from "./members.ts";
 
@@ -21,6 +22,8 @@ interface SeatProps {
   readonly side: -1 | 1;
   /** Whether a participant gets an hourglass, which it keeps until the result reaches it. */
   readonly marksParticipant?: boolean;
+  /** Where a leader's crown goes, if not on top of the seat. */
+  readonly crownAt?: Point | undefined;
   /** Hides the node from the learner, who plays another one. */
   readonly isHidden: boolean;
 }
@@ -31,6 +34,7 @@ export function Seat({
   radius,
   side,
   marksParticipant = false,
+  crownAt = [0, -radius - 4],
   isHidden,
 }: SeatProps) {
   const { you, isForChild, nodeOf } = useEnvironment();
@@ -94,7 +98,9 @@ export function Seat({
             />
           </Explained>
         )}
-      {state === "leader" && <Crown y={-radius - 4} size={Math.max(22, 1.15 * radius)} />}
+      {state === "leader" && (
+        <Crown x={crownAt[0]} y={crownAt[1]} size={Math.max(22, 1.15 * radius)} />
+      )}
       {nodeOf(id)?.status === "paused" && (
         <Mark kind="waiting" x={0.7 * radius} y={-0.7 * radius} size={0.8 * radius} />
       )}
