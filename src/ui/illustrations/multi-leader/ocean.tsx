@@ -24,6 +24,7 @@ import { Edit } from "./parts/Edit.tsx";
 import { NARROW, WIDE } from "./parts/layout.ts";
 import { useMood } from "./parts/mood.ts";
 import { Remark } from "./parts/Remark.tsx";
+import { withoutRetried } from "./parts/retries.ts";
 import { Building, BUILDING, hasArrivals, Ticket } from "./parts/Shore.tsx";
 import { Strip } from "./parts/Strip.tsx";
 import { Verdict } from "./parts/Verdict.tsx";
@@ -64,7 +65,7 @@ function Trip({ facts, width, height, time, messages, deciding }: PictureProps<O
   const cardOf = (label: string, from: string) =>
     sites.find(({ id }) => id === from)?.got.findLast(({ value }) => value === label);
   // A write that echoes back to its own leader tells that leader nothing. A client's write gets its city's color.
-  const news = messages
+  const news = withoutRetried(messages)
     .filter(({ label, from, to }) => label !== "no news" && cardOf(label, from)?.by !== to)
     .map((one) => ({ ...one, value: one.value ?? /^write (\w+)$/.exec(one.label)?.[1] }));
   const flying = news.filter(({ fate, from }) => fate === "flying" && from !== deciding);

@@ -50,7 +50,7 @@ function Picture({ width, height, time }: PictureProps<null>) {
           <Arrow
             from={stopAt(i)}
             to={stopAt(i + 1)}
-            gap={46 * scale}
+            gap={53 * scale}
             width={i <= step ? 3 * scale : 2}
             hue={i <= step ? "green" : "gray"}
           />
@@ -64,8 +64,8 @@ function Picture({ width, height, time }: PictureProps<null>) {
         <Bubble
           x={stopAt(0)[0]}
           y={stopAt(0)[1] - 30 * scale}
-          shift={10}
-          text={"My own stamp!\nI’ll drop it."}
+          shift={-3 * scale}
+          text={"My stamp!\nI’ll drop it."}
           size={13 * scale}
         />
       ) : (

@@ -33,18 +33,25 @@ function Picture({ width, height }: PictureProps<object>) {
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
       {rivals.map(({ trip, x, y, isSame }) => {
         const [hitX, hitY] = along([x, y], own, 0.5);
+        // West is larger than its rivals, so an arrow has to stop sooner.
+        const end = along(own, [x, y], (12 * scale) / Math.hypot(x - own[0], y - own[1]));
         return (
           <g key={trip}>
             <Arrow
               from={[x, y]}
-              to={own}
+              to={end}
               gap={46 * scale}
               width={isSame ? 5 : 1.5}
               hue={isSame ? "bad" : "gray"}
             />
             <At x={x} y={y} scale={scale}>
-              <Island name={isSame ? "East" : "Leader"} hue={isSame ? "orange" : "gray"} />
-              <Text y={7} text={`writes\ntrip ${trip}`} size={13} hue={isSame ? "bad" : "gray"} />
+              <Island name={isSame ? "East" : "Leader"} hue={isSame ? "orange" : "blue"} />
+              <Text
+                y={7}
+                text={`writes\ntrip ${trip}`}
+                size={13}
+                hue={isSame ? "bad" : undefined}
+              />
             </At>
             {isSame && <Emblem name="collision" x={hitX} y={hitY} size={50 * scale} />}
           </g>
