@@ -22,6 +22,7 @@ import { createDial } from "../kit/use-dial.ts";
 import { BIN, LONGEST, Pile } from "./parts/Pile.tsx";
 import { oddsOf, phiOf, rarityOf } from "./parts/rarity.ts";
 import { Climber, Heart, Helicopter, seconds } from "./parts/Scenery.tsx";
+import { Worry } from "./parts/Worry.tsx";
 
 const SAMPLES = 288;
 
@@ -80,15 +81,16 @@ function Row({
   const [left, size, figure] = isNarrow ? [56, 13, 42] : [116, 16, 80];
   const ground = height - 2 * size;
   const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
-  const ceiling = ground - (timeout === null ? 22 : (levels.length > 0 ? 2.6 : 3.9) * size);
-  const peak = ceiling * Math.min(1, Math.sqrt(BIN / deviation));
+  const isProbed = levels.length > 0;
+  const meter = isProbed ? 7.8 * size + (isNarrow ? 0 : 10) : 0;
+  const ceiling = ground - meter - (timeout === null ? 22 : (isProbed ? 5 : 3.9) * size);
+  const peak = ceiling * (isProbed ? 0.85 : Math.min(1, Math.sqrt(BIN / deviation)));
   const curveFrom = (start: number) =>
     Array.from({ length: SAMPLES + 1 }, (_, i) => {
       const gap = start + (i * (LONGEST - start)) / SAMPLES;
       return `L${xOf(gap)} ${ground - peak * Math.exp(-0.5 * ((gap - mean) / deviation) ** 2)}`;
     });
   const isTall = height > 300;
-  const isProbed = levels.length > 0;
   const alarm = timeout === null || isProbed ? width : xOf(timeout);
   const hue = isProbed ? "blue" : "orange";
   const mark = isProbed ? silence : timeout;
@@ -160,58 +162,45 @@ function Row({
         room={timeout === null ? ceiling - 22 : 0.8 * ceiling}
       />
       {timeout !== null && !isProbed && (
-        <At x={(alarm + width) / 2} y={ground - (isTall ? 0.72 : 0.3) * figure} opacity={0.4}>
-          <Explained as="Alarm zone: a silence this long makes Amy call for help">
-            <Helicopter size={isTall ? 2.4 * figure : figure} />
-          </Explained>
+        <At x={(alarm + width) / 2} y={ground - (isTall ? 0.72 : 0.3) * figure}>
+          <g opacity={0.55}>
+            <Explained as="Alarm zone: a silence this long makes Amy call for help">
+              <Helicopter size={isTall ? 2.4 * figure : figure} />
+            </Explained>
+          </g>
+          <Text
+            y={-(isTall ? 0.72 : 0.3) * figure - 1.3 * size}
+            text={width - alarm > 12 * size ? "Call for help" : "Call for\nhelp"}
+            hue="orange"
+            size={isTall ? 1.3 * size : size}
+          />
         </At>
       )}
       {mark !== null && (
         <>
           <path
-            d={`M${xOf(mark)} ${ground} V${(isProbed ? 4.2 : 3.2) * size}`}
+            d={`M${xOf(mark)} ${ground} V${meter + 3.2 * size}`}
             strokeWidth={3}
             style={{ stroke: color(hue) }}
           />
           <Chip
-            x={Math.max(9.6 * size, Math.min(xOf(mark), width - 9.6 * size))}
-            y={(isProbed ? 2.8 : 2) * size}
+            x={Math.min(xOf(mark), width - (isProbed ? 7.2 : 5.6) * size)}
+            y={meter + 2 * size}
             text={
               isProbed
                 ? `Silent for ${seconds(mark)}\n${rarityOf((mark - mean) / deviation)}`
-                : `timeout ${seconds(mark)}: suspicion φ = ${threshold}\nas rare as ${oddsOf(threshold)}`
+                : `Timeout ${seconds(mark)}\nφ = ${threshold} (${oddsOf(threshold)})`
             }
             hue={hue}
             size={1.1 * size}
           />
         </>
       )}
-      {isProbed && (
-        <Chip
-          x={6}
-          y={7.6 * size}
-          anchor="start"
-          text={["How rare?", ...levels.map((_, i) => `φ = ${i + 1} (${oddsOf(i + 1)})`)].join(
-            "\n",
-          )}
-          size={size}
-        />
-      )}
-      {levels.map((level, i) => (
-        <At key={i} x={xOf(level)} y={(0.55 + 0.11 * i) * ground}>
-          <path
-            d={`M0 0 V${(0.45 - 0.11 * i) * ground}`}
-            strokeWidth={2}
-            strokeDasharray="3 4"
-            style={{ stroke: color("gray") }}
-          />
-          <Chip text={`φ = ${i + 1}`} hue="gray" size={size} />
-        </At>
-      ))}
+      {isProbed && <Worry phi={phiOf((silence - mean) / deviation)} width={width} height={meter} />}
       {isProbed && (
         <Thumb
           isBare
-          at={(gap) => [xOf(gap), 0.4 * ground]}
+          at={(gap) => [xOf(gap), meter + 5.2 * size]}
           dial={createDial("Silence", SILENCES, [silence, onProbe], seconds)}
         />
       )}

@@ -8,6 +8,7 @@ import {
   Chip,
   color,
   ExampleTag,
+  Explained,
   SCENERY,
   Scenery,
   Text,
@@ -46,6 +47,7 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
   const xOf = (gap: number) => left + (width - left - 10) * Math.min(1, gap / LONGEST);
   const fit = fitOf(gaps, timeout);
   const [line, top] = [xOf(timeout), 2.6 * size];
+  const [labelX, needed] = [Math.min(line, width - 3.6 * size), xOf(timeout - fit.wasted)];
   const flights = Math.min(fit.alarms, MAX_HELICOPTERS, Math.floor((width - line - 20) / figure));
   return (
     <>
@@ -63,18 +65,27 @@ function Row({ peer: { id, gaps }, label, timeout, onChange, width, height }: Ro
         <Text y={figure / 2 + size} text={id} size={size} />
       </At>
       <Pile gaps={gaps} xOf={xOf} ground={ground} room={ground - top - 6} timeout={timeout} />
+      {fit.wasted > 0 && (
+        <Explained as="Extra wait: a shorter timeout would have been just as safe">
+          <path
+            d={`M${needed} ${ground - 24} v16 m0 -8 H${line}`}
+            strokeWidth={5}
+            style={{ fill: "none", stroke: color("orange") }}
+          />
+        </Explained>
+      )}
       {Array.from({ length: flights }, (_, i) => (
         <At key={i} x={width - (i + 0.6) * figure} y={top + 0.36 * figure}>
           <Helicopter size={0.88 * figure} />
         </At>
       ))}
       <path d={`M${line} ${ground} V${top}`} strokeWidth={3} style={{ stroke: color("orange") }} />
-      <Text
-        x={Math.min(line, width - 3.6 * size)}
-        y={ground + size}
-        text={`timeout ${seconds(timeout)}`}
-        size={size}
-      />
+      <Text x={labelX} y={ground + size} text={`timeout ${seconds(timeout)}`} size={size} />
+      {[1e6, 2e6, 3e6]
+        .filter((gap) => Math.abs(xOf(gap) - labelX) > 5.2 * size)
+        .map((gap) => (
+          <Text key={gap} x={xOf(gap)} y={ground + size} text={`${gap / 1e6} s gap`} size={size} />
+        ))}
       <Chip x={width - 8} y={1.3 * size} anchor="end" size={1.1 * size} {...verdictOn(fit)} />
       <Thumb
         isBare

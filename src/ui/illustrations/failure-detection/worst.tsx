@@ -4,6 +4,7 @@ import type { WorstCase } from "../../../lessons/failure-detection/notebook.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Emblem,
@@ -147,10 +148,8 @@ function verdictOn(timeout: number, gap: number): { verdict: string; hue: Hue } 
   };
 }
 
-function tauntAt(timeout: number): string {
-  const taunt = timeout === TIMEOUTS.at(-1) ? "Wait a year if you like." : `Only ${timeout} s?`;
-  return `“${taunt} I can go slower!”\nFalse alarm: −$5,000`;
-}
+const tauntAt = (timeout: number): string =>
+  `${timeout === TIMEOUTS.at(-1) ? "Try a year!" : `Only ${timeout} s?`}\nI’m slower!`;
 
 /** The first heartbeat takes no time, and the second is as slow as the network's limit allows. */
 function Duel(props: Props) {
@@ -169,7 +168,6 @@ function Duel(props: Props) {
       <Backdrop
         {...props}
         {...verdictOn(timeout, gap)}
-        {...(!isPuzzle && { verdict: tauntAt(timeout) })}
         {...(!isSent && { verdict: null, hue: "gray" as const })}
       />
       <Span
@@ -177,7 +175,7 @@ function Duel(props: Props) {
         climber="bo"
         from={0}
         to={INTERVAL}
-        text={`every ${INTERVAL} s`}
+        text={`interval ${INTERVAL} s`}
         hue="gray"
       />
       <Span
@@ -220,6 +218,15 @@ function Duel(props: Props) {
             </Button>
           </At>
         </>
+      )}
+      {!isPuzzle && (
+        <Bubble
+          x={xOf((INTERVAL + gap) / 2) + 2.2 * font}
+          y={(bo + amy) / 2 - 1.7 * font}
+          side="right"
+          text={tauntAt(timeout)}
+          size={font}
+        />
       )}
       {isSent && timeout < gap && (
         <At x={xOf(timeout) + 2 * font} y={amy + 3.8 * font}>

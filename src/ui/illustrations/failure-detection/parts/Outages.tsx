@@ -74,11 +74,21 @@ export function Outages({ width, height }: { readonly width: number; readonly he
             y={0.36 * height}
             size={(0.2 + 0.035 * length) * height}
           />
+          {isWide && (
+            <Chip
+              x={(length * pitch) / 2}
+              y={0.32 * height}
+              text={`${i + 1}`}
+              hue="blue"
+              look="solid"
+              size={13}
+            />
+          )}
           <Text
             x={pitch}
             y={0.91 * height}
-            text={isWide ? `Storm ${i + 1}: ${length} ♥` : `${length} ♥`}
-            size={13}
+            text={isWide ? `${length + 1} s gap` : `${length} ♥`}
+            size={size}
             hue={dialFor(setting) ? "blue" : "gray"}
           />
           <Handle setting={setting} at={(extra) => [(extra + 1) * pitch, grips]} />

@@ -79,7 +79,9 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
   const isToy = dial?.isLive === true;
   const isNarrow = width < 500;
   const { shown, timeouts } = facts;
-  const rows = ["n2 is", "n1 hears", "n1 thinks", ...(timeouts ? ["Timeout"] : [])];
+  // Bo never stops in the final challenge, so his row gives way to the timeout's chart.
+  const firstRow = timeouts ? 1 : 0;
+  const rows = ["n2 is", "n1 hears", "n1 thinks", ...(timeouts ? ["Timeout"] : [])].slice(firstRow);
   const axis = height > 100 && !isForChild ? AXIS : 0;
   const [left, size, row] = [
     isNarrow ? 80 : 96,
@@ -98,10 +100,10 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
     { length: axis && shown / 1e6 + 1 },
     (_, i) => Math.ceil(from / 1e6) + i,
   ).filter((tick) => tick % every === 0 && 1e6 * tick < from + shown - 3e5);
-  const yOf = (i: number) => 4 + (i + 0.5) * row;
+  const yOf = (i: number) => 4 + (i - firstRow + 0.5) * row;
   const half = Math.min(13, row / 2 - 2);
   const tallest = Math.max(TALLEST, ...(timeouts ?? []).map(({ state }) => state));
-  const heightOf = (timeout: number) => ((2 * row - 2) * timeout) / tallest;
+  const heightOf = (timeout: number) => ((3 * row - 2) * timeout) / tallest;
   const band = (phases: readonly Phase<string>[], y: number) =>
     phases.map(({ from: start, state }, i) => {
       const [x, end] = [xOf(start), xOf(Math.max(start, phases[i + 1]?.from ?? time))];
@@ -170,7 +172,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
         <Text
           key={text}
           x={left - 8}
-          y={yOf(i === 3 ? 3.5 : i)}
+          y={yOf(text === "Timeout" ? 4.5 : i + firstRow)}
           anchor="end"
           text={text}
           size={size}
@@ -185,7 +187,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
       {isBlind ? (
         <Text x={left + 6} y={yOf(0)} text="?" size={size} hue="gray" />
       ) : (
-        band(facts.truth, yOf(0))
+        !timeouts && band(facts.truth, yOf(0))
       )}
       {band(facts.opinion, yOf(2))}
       {!isBlind &&
@@ -233,7 +235,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
           <rect
             key={i}
             x={xOf(since)}
-            y={yOf(4.5) - tall}
+            y={yOf(5.5) - tall}
             width={xOf(until) - xOf(since)}
             height={tall}
             shapeRendering="crispEdges"
@@ -249,7 +251,7 @@ export function Timeline({ facts, width, height, time, isBlind }: TimelineProps)
             <Text
               key={since}
               x={(xOf(since) + xOf(until)) / 2}
-              y={yOf(4.5) - 8}
+              y={yOf(5.5) - 10}
               text={text}
               size={13}
             />
