@@ -110,7 +110,6 @@ export const scenario = lesson({
     c1: "Mia",
     c2: "Ben",
     c3: "Zoe",
-    "When is the party? (A2 is write number 2, made at A)": "When is the party?",
     "Booked for": "Party on",
     Booked: "Picked",
     "read day": "Which day?",

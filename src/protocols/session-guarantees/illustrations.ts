@@ -176,7 +176,7 @@ const visits = (id: string, picture: Pick<Illustration<Street>, "name" | "title"
 
 export const street = visits("street", {
   name: "session-guarantees/street",
-  title: "When is the party? (A2 is write number 2, made at A)",
+  title: "When is the party?",
 });
 export const hall = visits("hall", { name: "session-guarantees/hall", title: "At the party hall" });
 export const arrival = visits("arrival", {

@@ -68,7 +68,7 @@ function Client({
         size={2 * size}
       />
       <Text
-        y={6.3 * size}
+        y={6.5 * size}
         text={isServed ? "served" : `waits for ${missing.join(", ")}`}
         hue={isServed ? "good" : "warning"}
         size={Math.max(13, 0.8 * size)}
@@ -135,7 +135,11 @@ function Picture({ width, height }: PictureProps<object>) {
         </At>
       ))}
       {CLIENTS.map((client, i) => (
-        <At key={client.id} x={(width * (i + 0.5)) / CLIENTS.length} y={0.6 * height}>
+        <At
+          key={client.id}
+          x={(width * (i + 0.5)) / CLIENTS.length}
+          y={(width > 500 ? 0.565 : 0.6) * height}
+        >
           <Client {...client} seen={seen} size={size} />
         </At>
       ))}

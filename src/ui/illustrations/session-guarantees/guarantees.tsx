@@ -10,7 +10,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Cake, GROUND, ICONS, Page } from "./parts/Props.tsx";
+import { Cake, GROUND, ICONS, Page, Ticket } from "./parts/Props.tsx";
 
 /** The guarantees, row by row. Each problem is a first step, and a second one that goes wrong. */
 const CELLS = [
@@ -54,7 +54,10 @@ function Picture({ width, height }: PictureProps<object>) {
       ))}
       {(["write", "read"] as const).map((past, i) => (
         <At key={past} x={left / 2} y={top + down * (i + 0.5)}>
-          <Emblem name={ICONS[past]} y={-1.6 * size} size={2 * size} />
+          <g transform={`translate(0 ${-1.6 * size}) scale(${left / 140} ${size / 11})`}>
+            <Ticket isRead={past === "read"} />
+          </g>
+          <Emblem name={ICONS[past]} y={-1.6 * size} size={1.6 * size} />
           <Text y={size} text={`What\nI ${i === 0 ? "wrote" : "saw"}`} size={size - 1} />
         </At>
       ))}
@@ -67,23 +70,26 @@ function Picture({ width, height }: PictureProps<object>) {
           <Panel x={3 - across / 2} y={3 - down / 2} width={across - 6} height={down - 6} />
           <Text y={-0.38 * down} text={name} hue="blue" size={size} weight={800} />
           <At y={-0.04 * down} scale={scale}>
-            <At x={result ? (isWide ? -62 : -50) : -42}>
+            <At x={result ? (isWide ? -74 : -50) : -42}>
               <Page value={before} />
               <Text y={34} text={i < 2 ? "wrote" : "saw"} size={13} />
             </At>
-            <At x={result ? (isWide ? -20 : -42) : 0}>
-              {(isWide || !result) && <Arrow from={[-14, 0]} to={[14, 0]} />}
+            <At x={result ? -42 : 0}>
+              {!result && <Arrow from={[-14, 0]} to={[14, 0]} />}
+              {result &&
+                isWide &&
+                [5, 79].map((x) => <Arrow key={x} from={[x - 10, 0]} to={[x + 10, 0]} />)}
               <At x={42}>
                 {after}
                 <Text y={34} text={i % 2 ? "wrote" : "saw"} size={13} />
               </At>
               {result && (
-                <At x={92}>
+                <At x={isWide ? 116 : 92}>
                   <Text y={34} text={result.label} size={13} />
                   <Page value={result.value} />
                 </At>
               )}
-              <Mark kind="cross" x={result ? 110 : 65} y={-22} size={16} />
+              <Mark kind="cross" x={result ? (isWide ? 136 : 110) : 65} y={-22} size={16} />
             </At>
           </At>
           <Text

@@ -2,18 +2,14 @@
 import type {
   BusyStreet,
   Counter,
-  Step,
   Street,
-  Visit,
 } from "../../../protocols/session-guarantees/illustrations.ts";
 import {
   At,
   Bubble,
   Chip,
-  EDGE,
   Emblem,
   Explained,
-  hueOf,
   Link,
   Mark,
   Person,
@@ -24,18 +20,28 @@ import {
   useEnvironment,
   type Drawing,
   type Hue,
-  type Mood,
   type PictureProps,
 } from "../kit/index.ts";
 import { Booth, BOOTH } from "./parts/Booth.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Choices, CHOICES } from "./parts/Choices.tsx";
-import { Contest, Numbering, Sticky, TokenCheck } from "./parts/Comparisons.tsx";
+import {
+  Contest,
+  Gap,
+  Naming,
+  Numbering,
+  OnlyCopy,
+  Sticky,
+  TokenCheck,
+} from "./parts/Comparisons.tsx";
+import { Objector, Unanswered } from "./parts/Extras.tsx";
+import { reactionOf } from "./parts/reaction.ts";
+import { labelOf, Trail } from "./parts/Trail.tsx";
 import { Exchange } from "./parts/Exchange.tsx";
 import { daysOf, Hall } from "./parts/Hall.tsx";
 import { Guests } from "./parts/Partygoer.tsx";
 import { AttemptTimer } from "./parts/AttemptTimer.tsx";
-import { GROUND, ICONS, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
+import { GROUND, ICONS, Stick, Ticket, useWriteName, Vector } from "./parts/Props.tsx";
 import { Slip } from "./parts/Slip.tsx";
 import { Switches } from "./parts/Switches.tsx";
 
@@ -61,94 +67,6 @@ const NARROW = {
 const CURB = 40;
 /** The clerks have looks that no client has, and hair that leaves room for a drop of sweat. */
 const CLERKS = [6, 5, 3];
-
-const labelOf = ({ f, key, value, server }: Step) =>
-  `${f === "read" ? "saw" : "wrote"} ${value}${key === "day" ? "" : ` ${key}`}${server ? ` at ${server}` : ""}`;
-
-/** Returns what the visitor says and feels. */
-function reactionOf(
-  facts: Street,
-  visit: Visit,
-  isStale: boolean,
-): { text: string; mood: Mood; hue?: Hue } {
-  const { f, key, status } = visit;
-  const hurt = { mood: "sad", hue: "bad" } as const;
-  const fine = { mood: "happy", hue: "good" } as const;
-  if (status === "failed") return { text: "No answer.\nI give up!", ...hurt };
-  if (status !== "served") {
-    const request =
-      key === "day" ? `Book ${visit.value}, please` : `A cake for ${visit.value}, please`;
-    return {
-      text: f === "read" ? `When’s the ${key === "day" ? "party" : key}?` : request,
-      mood: "neutral",
-    };
-  }
-  const { value } = facts.trail.at(-1)!;
-  const other = facts.trail.findLast((one) => one.value !== value)?.value;
-  if (facts.harm === "lost") return { text: `But I picked\n${value} last!`, ...hurt };
-  if (facts.harm === "backward") return { text: `${value}? What happened to ${other}?`, ...hurt };
-  if (facts.harm === "mismatch") return { text: `A ${other} cake\nfor a ${value} party?`, ...hurt };
-  if (key !== "day") return { text: `Cake for ${value}!`, ...fine };
-  if (f === "write") return { text: `Booked ${value}!`, ...fine };
-  if (facts.trail.at(-2)?.isBadRead && facts.trail.at(-2)?.value !== value)
-    return { text: `Now it’s ${value}?\nMake up your mind!`, mood: "worried" };
-  return isStale
-    ? { text: `${value}, as far\nas I know!`, mood: "neutral" }
-    : { text: `Party on ${value}!`, ...fine };
-}
-
-/** Draws the visitor's latest reads and writes, from left to right. Those that went wrong are red. */
-function Trail({
-  facts,
-  client,
-  size,
-  width,
-}: {
-  facts: Street;
-  client: string;
-  size: number;
-  width: number;
-}) {
-  const { measure } = useEnvironment();
-  const nameWrite = useWriteName();
-  /** Labels a write with its name, which says more than its server does. */
-  const textOf = (step: Step): string => {
-    const stamp = step.f === "write" && width > 500 && step.stamp;
-    return stamp
-      ? `${labelOf({ ...step, server: null })} (${nameWrite(stamp.by, stamp.counter)})`
-      : labelOf(step);
-  };
-  const endOf = (steps: readonly Step[]) =>
-    steps.reduce((x, step) => x + measure(textOf(step), size) + 2 * size, 4.2 * size);
-  // A phone has no room for the servers' names.
-  const all = facts.trail.map((step) => (width > 500 ? step : { ...step, server: null }));
-  const steps = all.filter((_, i) => endOf(all.slice(i)) < width + size);
-  return (
-    <>
-      <Text
-        x={10}
-        text={`${client}:${steps.length === 0 ? " no reads or writes yet" : ""}`}
-        anchor="start"
-        size={size}
-      />
-      {steps.map((step, i) => {
-        const isHarmed = step.isBadRead || (facts.harm !== null && i === steps.length - 1);
-        return (
-          <At key={i} x={endOf(steps.slice(0, i))}>
-            {i > 0 && <Text x={6 - size} text="›" size={size} />}
-            <Chip
-              text={textOf(step)}
-              anchor="start"
-              size={size}
-              hue={isHarmed ? "bad" : hueOf(step.value)}
-              look={isHarmed ? "solid" : "soft"}
-            />
-          </At>
-        );
-      })}
-    </>
-  );
-}
 
 function OneVisit({ facts, width, height, time, messages, deciding }: PictureProps<Street>) {
   const { nodeOf, isForChild, isPlanning, you } = useEnvironment();
@@ -285,6 +203,26 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
     visit.server === ids[2]
       ? bystander
       : null;
+  const isAtFirst = visit?.server === ids[0];
+  const isHostDown = host !== undefined && nodeOf(host.id)?.status === "crashed";
+  const isFirstChange =
+    isSaved &&
+    isAtFirst &&
+    !isHostDown &&
+    facts.tokens.length === 0 &&
+    writes.length === 2 &&
+    !isForChild;
+  // The visitor's write is stranded if its server crashed before any other server got it.
+  const isStranded =
+    isSaved &&
+    isAtFirst &&
+    isHostDown &&
+    counters.every((one) => one === host || one.copies["day"]?.value !== latest?.value);
+  // The servers that are still behind are the ones that the visitor tried before this one.
+  const unanswered =
+    isAtFirst && visit?.status === "failed" && tokens.length < 2 && !(hasBystander && bystander)
+      ? counters.filter((one) => one !== host && one.isBehind)
+      : [];
 
   return (
     <>
@@ -356,12 +294,14 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             );
           }),
       )}
-      {isPlanning && isWide && (
-        <At x={54} y={personY - 26}>
-          <Person id="c1" size={96} mood="happy" />
-          <Chip y={56} text="c1" size={size} />
-        </At>
-      )}
+      {isPlanning &&
+        isWide &&
+        ["c1", "c2"].map((id, i) => (
+          <At key={id} x={29 + 51 * i} y={ground + 94}>
+            <Person id={id} size={58} mood="happy" />
+            <Chip y={40} text={id} size={13} />
+          </At>
+        ))}
       {isPlanning && (
         <At x={isWide ? 104 : 0} y={ground + 22}>
           <Switches
@@ -399,7 +339,8 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
           )}
           {isWide && (
             <At x={cardX} y={344}>
-              {hasCheck && <TokenCheck host={host} needs={visit.needs} writes={writes} />}
+              {hasCheck && <TokenCheck host={host} visit={visit} facts={facts} />}
+              {isFirstChange && latest?.stamp && <Naming {...latest.stamp} />}
               {hasParty && (
                 <At y={46} scale={0.7}>
                   <Hall isOpen />
@@ -429,15 +370,27 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
               <Chip y={0.5 * person} text={bystander.client} size={13} />
             </At>
           )}
+          {unanswered.map(({ id }) => (
+            <At key={id} x={xOf(id) + (isWide || id !== ids[1] ? 0 : 28)} y={personY}>
+              <Unanswered client={visit.client} person={person} size={size} />
+            </At>
+          ))}
+          {facts.harm === "mismatch" &&
+            !hasPrevious &&
+            isOnRight &&
+            (isWide || tokens.length === 0) && (
+              <At x={isWide ? 126 : 80} y={isWide ? 334 : 230} scale={isWide ? 1.4 : 1}>
+                <Gap host={host} writes={writes} />
+              </At>
+            )}
+          {isStranded && winner && (
+            <At x={isWide ? cardX : 296} y={isWide ? 340 : 248} scale={isWide ? 1.4 : 1}>
+              <OnlyCopy copy={winner} />
+            </At>
+          )}
           {objector && (
-            <At x={xOf(ids[0]!)} y={personY}>
-              <Person id={objector.client} size={person} mood="worried" />
-              <Bubble
-                y={-0.55 * person}
-                text={`But I booked\n${objector.value}!`}
-                hue="warning"
-                size={size}
-              />
+            <At x={xOf(ids[0]!)}>
+              <Objector step={objector} facts={facts} ground={ground} {...layout} />
             </At>
           )}
           <At key={visit.client} x={xOf(visit.server)}>
@@ -464,14 +417,10 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
             )}
             {/* The visitor holds the tokens up on a stick. */}
             {tokens.length > 0 && (
-              <rect
-                x={-0.36 * person * inward - 3}
-                y={ground + 24 * scale}
-                width={6}
-                height={personY + 0.42 * person - ground - 24 * scale}
-                rx={3}
-                strokeWidth={1.5}
-                style={{ fill: SCENERY.wood, stroke: EDGE }}
+              <Stick
+                x={-0.36 * person * inward}
+                top={ground + 24 * scale}
+                bottom={personY + 0.42 * person}
               />
             )}
             {tokens.map(({ past, vector }, i) => {
@@ -492,7 +441,7 @@ function OneVisit({ facts, width, height, time, messages, deciding }: PicturePro
                   <Emblem name={ICONS[past]} x={71 * inward} size={19} />
                   <Text
                     x={84 * inward}
-                    text={isForChild ? "ticket" : isWide ? `${past} vector` : past}
+                    text={isForChild ? "ticket" : isWide || !deciding ? `${past} vector` : past}
                     anchor={isOnRight ? "end" : "start"}
                     size={13}
                   />

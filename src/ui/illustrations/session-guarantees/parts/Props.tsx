@@ -113,6 +113,21 @@ export function Ticket({ isRead = false }: { readonly isRead?: boolean }) {
   );
 }
 
+/** Draws the stick that a client holds its tokens up on. */
+export function Stick({ x, top, bottom }: { x: number; top: number; bottom: number }) {
+  return (
+    <rect
+      x={x - 3}
+      y={top}
+      width={6}
+      height={bottom - top}
+      rx={3}
+      strokeWidth={1.5}
+      style={{ fill: SCENERY.wood, stroke: EDGE }}
+    />
+  );
+}
+
 interface VectorProps {
   readonly ids: readonly string[];
   readonly vector: Readonly<Record<string, number>>;

@@ -79,7 +79,8 @@ export function Switches({ guarantees, width, height }: SwitchesProps) {
             size={isWide ? 14 : 13}
             weight={500}
           />
-          {isWide && <Emblem name={ICONS[past]} x={across - 26} y={down / 2} size={32} />}
+          {isWide && <Emblem name={ICONS[past]} x={across - 26} y={0.32 * down} size={28} />}
+          {isWide && <Text x={across - 26} y={0.76 * down} text="$1" size={16} weight={800} />}
         </Clickable>
       </At>
     );
