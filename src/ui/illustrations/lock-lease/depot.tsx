@@ -135,7 +135,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const { isForChild, you, nodeOf, actionOn, dialFor, isChallenge } = useEnvironment();
   const { booth, riders: column, person, bus, fence, ground } = layoutOf(width, height);
   const { isLab } = facts;
-  const check = featuredCheck(facts, isChallenge);
+  const check = featuredCheck(facts, Boolean(isChallenge));
   // The scenes about fencing leave out the riders' stopwatches, because only their tokens matter.
   const isAboutTokens =
     facts.hasTokens && booth !== null && !isLab && !isChallenge && !isForChild && you === null;

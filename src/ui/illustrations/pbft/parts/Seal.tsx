@@ -16,7 +16,7 @@ interface SealProps {
   readonly hue: Hue;
   readonly size: number;
   /** The text of the seal's entry in the legend. */
-  readonly legend?: string;
+  readonly legend?: `${string}: ${string}`;
 }
 
 /** Draws a vote with its sender on it, or the empty place for a vote that hasn't arrived. */
