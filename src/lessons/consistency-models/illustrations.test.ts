@@ -49,3 +49,10 @@ test.each([
 ])("each replica lists what it has applied in %s", (script, time, applied) => {
   expect(figureOf(play(scenario, script, time), "pair")).toMatchObject({ facts: { applied } });
 });
+
+test("the menu's picture knows which link to A is the slow one", () => {
+  const script = "set workload off; latency n1-n2 20ms; latency n1-n3 220ms";
+  expect(figureOf(play(scenario, script, 0.1), "menu")).toMatchObject({
+    facts: { toSequencer: { n2: 20_000, n3: 220_000 } },
+  });
+});

@@ -40,6 +40,8 @@ export interface Party {
   readonly stamped?: readonly (Tag & { readonly value: string })[];
   /** The average delay between replicas, if the picture shows it as the length of their link. */
   readonly delay?: Micros;
+  /** How long each replica's messages take to reach A, in the final challenge's round about waiting. */
+  readonly toSequencer?: Readonly<Record<NodeId, Micros>>;
   /** In the lab, guests speak as they do on the canvas, because their reactions assume a short script. */
   readonly isLab?: true;
 }
@@ -73,7 +75,7 @@ const modelOf = (store: string): string =>
 function partyOf(
   id: string,
   replicas: readonly NodeId[],
-  { hasDelay = false, hasRule = true, isOpening = false } = {},
+  { hasDelay = false, hasRule = true, isOpening = false, hasWaits = false } = {},
 ) {
   return defineChecks<typeof logEvents, CausalUpdate | Gossip>().defineMetric<
     Requests & Required<Pick<Party, "updates" | "stamped" | "applied">>
@@ -109,7 +111,8 @@ function partyOf(
       },
     },
     read: () => [],
-    figure({ requests, updates, stamped, applied }, { settings }): Illustration<Party> {
+    figure({ requests, updates, stamped, applied }, world): Illustration<Party> {
+      const { settings } = world;
       const model = modelOf(settings.parameters["store"]!);
       // The lesson's first failure comes before any model has a name.
       const isNamed = !isOpening || model === "Linearizable";
@@ -125,6 +128,9 @@ function partyOf(
           stamped,
           ...(isNamed && { model, applied }),
           ...(hasDelay && { delay: numberOf(settings.parameters["delay"]) }),
+          ...(hasWaits && {
+            toSequencer: { n2: latencyOf(world, "n2", "n1"), n3: latencyOf(world, "n3", "n1") },
+          }),
         },
       };
     },
@@ -162,6 +168,7 @@ export const illustrations = [
   partyOf("pair", ["n1", "n3"]),
   partyOf("opening", ["n1", "n3"], { isOpening: true }),
   partyOf("slack", ["n1", "n3"], { hasDelay: true }),
+  partyOf("menu", ["n1", "n2", "n3"], { hasWaits: true }),
   // In the role-play, the model's rule would give away the answers.
   partyOf("on-duty", ["n1", "n2", "n3"], { hasRule: false }),
   figureMetric("park", ({ settings }): Illustration<Party> | null =>

@@ -89,7 +89,7 @@ function Picture({ width, height }: PictureProps<null>) {
           y={height - 1.25 * size}
           text={
             wrong
-              ? `At ${wrong.id}’s dot, the copy doesn’t have ${wrong.day}`
+              ? `${wrong.id} got ${wrong.day}, but the copy has ${wrong.day === "Sat" ? "Sun" : "Sat"} then`
               : "One copy explains both reads!"
           }
           hue={wrong ? "gray" : "good"}

@@ -30,8 +30,9 @@ import {
 } from "../kit/index.ts";
 import { Basket, BASKETS, Held } from "./parts/Basket.tsx";
 import { placeClaim } from "./parts/claims.ts";
+import { Drivers } from "./parts/Drivers.tsx";
 import { Ledger } from "./parts/Ledger.tsx";
-import { MODEL_HUES, Park, Van, Wall } from "./parts/Props.tsx";
+import { MODEL_HUES, Park, Wall } from "./parts/Props.tsx";
 import {
   driversIn,
   isSecondLook,
@@ -42,6 +43,7 @@ import {
 } from "./parts/reaction.ts";
 import { Sign, SIGN } from "./parts/Sign.tsx";
 import { Balloons, Fork, Tables } from "./parts/Turnout.tsx";
+import { Waits } from "./parts/Waits.tsx";
 
 /** A paper airplane is white in both themes. */
 const PAPER = { fill: WHITE, stroke: color("gray") };
@@ -63,6 +65,9 @@ const DAYS = new Set(["Thu", "Fri", "Sun"]);
 /** Returns how far a link sags if messages take this many µs to cross it. A slower link is longer. */
 const sagOf = (delay: number) => (delay - 20_000) / 3_200;
 
+/** In the final challenge, a link that takes longer than this many µs gets a snail. */
+const SLOW_LINK = 200_000;
+
 const guestOf = (replica: string) => replica.replace("n", "c");
 
 /** Names the writes that a causal update depends on: the latest one from each replica, unless it's `known`. */
@@ -75,8 +80,17 @@ function causesOf({ updates }: Party, label: string, known: readonly string[] = 
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Party>) {
-  const { actionOn, nodeOf, isForChild, isChallenge, isCut, measure } = useEnvironment();
-  const { replicas, requests, delay, isLab, model = "", stamped = [], applied } = facts;
+  const { actionOn, nodeOf, isForChild, isChallenge, isCut, measure, you } = useEnvironment();
+  const {
+    replicas,
+    requests,
+    delay,
+    isLab,
+    model = "",
+    stamped = [],
+    applied,
+    toSequencer,
+  } = facts;
   const { inset, signY, scale, arc, guestY, guest, size } = {
     ...LAYOUTS[height as keyof typeof LAYOUTS],
     // On a phone, the lab's speech bubbles need a third line.
@@ -113,7 +127,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
   const outcomeAt = (id: string) => {
     if (isLab || deciding !== null || delay !== undefined) return undefined;
     const mood = usualReactionOf(id)?.mood;
-    if (mood === "sad" || (mood === "worried" && turnout.size > 1)) return "bad";
+    // In the role-play, a stale answer can be the right choice, so it doesn't turn the board red.
+    if (mood === "sad" || (mood === "worried" && turnout.size > 1 && !you)) return "bad";
     return isPartyOn || (isVan && id !== "n1" && isVanSettled(requests)) ? "good" : undefined;
   };
   const news = messages.filter(
@@ -218,6 +233,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           hasLabel={ended.at(-1)?.fate === "lost"}
         />
 
+        {a === "n1" && (toSequencer?.[b] ?? 0) > SLOW_LINK && (
+          <At x={(from[0] + to[0]) / 2} y={along(from, to, 0.5, bend)[1] - 9 * scale}>
+            <Emblem name="snail" size={24 * scale} />
+          </At>
+        )}
         {notes.map((one) => {
           const isForward = one.from === a;
           const [x, y] = placeOf(one);
@@ -297,7 +317,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
 
   const guestX = (id: string) =>
     xOf(id) + { 450: -38, 330: 0, 190: 150 * sideOf(id), 170: 28 * sideOf(id) }[height as 450];
-  const guests = replicas.filter((id) => !isFinale && (!isVan || id !== "n1"));
+  const guests = replicas.filter((id) => !isFinale && (id !== "n1" || !(isVan || toSequencer)));
   return (
     <>
       <Park
@@ -347,7 +367,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
             </Explained>
           );
         })}
-      {arc === 0 && delay === undefined && (
+      {arc === 0 && isCut("n1", "n3") && (
         <Chip
           x={width / 2}
           y={height - (width > 500 ? 17 : 24)}
@@ -371,6 +391,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               hasWarning={hasWarningOn(id)}
               roomyScale={isRoomBelow ? scale : undefined}
               showsClaims={isVan || isLab === true}
+              showsFood={requests.some(({ key }) => key === "y")}
               outcome={outcomeAt(id)}
             />,
           )}
@@ -401,6 +422,24 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
           <Wall rows={11} />
         </At>
       )}
+      {isChallenge && isCut("n1", "n3") && (
+        <Emblem
+          name="cloud-with-lightning-and-rain"
+          x={width - 40 * scale}
+          y={38 * scale}
+          size={52 * scale}
+        />
+      )}
+      {toSequencer && (
+        <At x={width > 500 ? 22 : 4} y={signY + halfHeight + 21 * scale + 3}>
+          <Waits
+            requests={requests}
+            {...(width > 500
+              ? { width: 220, height: 136, size: 16 }
+              : { width: 126, height: 118, size: 13 })}
+          />
+        </At>
+      )}
       {isFinale && (
         <At x={width / 2} y={height - 52 * scale} scale={scale}>
           <Tables turnout={turnout} />
@@ -428,19 +467,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
       )}
       {isVan && (
         <At x={xOf("n1") - 8 * (scale - 1)} y={guestY + (width > 500 ? -5 : 34)} scale={scale}>
-          <At rotate={drivers.length > 1 ? -7 : 0}>
-            <Van />
-          </At>
-          {drivers.length > 1 && <Emblem name="collision" x={42} y={0} size={50} />}
-          {drivers.length > 0 && (
-            <Chip
-              y={-44}
-              text={drivers.length > 1 ? "Two drivers!" : `Driver: ${drivers[0]}`}
-              hue={drivers.length > 1 ? "bad" : "good"}
-              look="solid"
-              size={13}
-            />
-          )}
+          <Drivers drivers={drivers} />
         </At>
       )}
       {guests.map((id) => {
@@ -451,12 +478,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
         const isOutdated = delay !== undefined && usual?.mood === "worried";
         const reaction = isOutdated
           ? { ...usual, text: `${id} had Sat\nwhen I asked` }
-          : isChallenge
+          : toSequencer
             ? withWait(usual, client, requests)
             : isLate && usual && client === requests.at(-1)!.client
               ? ({
                   text: `Oh, now\nit’s ${requests.at(-1)!.value}.`,
-                  mood: "neutral",
+                  mood: "happy",
                   hue: undefined,
                   hasFork: false,
                 } as const)
@@ -518,6 +545,14 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Part
               text={client}
               size={size}
             />
+            {toSequencer && width > 500 && (
+              <Chip
+                x={xOf(id) + 66}
+                y={guestY - 62}
+                text={`${toSequencer[id]! / 1000} ms to n1`}
+                size={14}
+              />
+            )}
             {isLab && (
               <Speech {...bubble[height as 450]} id={client} size={Math.min(size, 15)} max={98} />
             )}

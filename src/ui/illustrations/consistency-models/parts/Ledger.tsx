@@ -9,7 +9,7 @@ interface LedgerProps {
 /** Lists what two replicas have applied, side by side and in order. The origin is the top center. */
 export function Ledger({ replicas, applied, isWide }: LedgerProps) {
   const { nodeOf, isForChild } = useEnvironment();
-  const [column, pitch, size] = isWide ? [104, 34, 17] : [60, 25, 13];
+  const [column, pitch, size] = isWide ? [104, 34, 17] : [63, 25, 13];
   const rows = Math.max(3, ...replicas.map((id) => applied[id]?.length ?? 0));
   return (
     <>
@@ -38,9 +38,9 @@ export function Ledger({ replicas, applied, isWide }: LedgerProps) {
                 <Chip
                   key={i}
                   y={y}
-                  width={column - 14}
+                  width={column - (isWide ? 14 : 5)}
                   size={size}
-                  text={last && isWide ? `#${last - own.length + i + 1} ${word}` : word}
+                  text={last ? `#${last - own.length + i + 1} ${word}` : word}
                   hue={label === "read" ? "blue" : hueOf(label)}
                   look={i === own.length - 1 ? "solid" : "soft"}
                 />

@@ -14,7 +14,7 @@ import {
   type Hue,
 } from "../../kit/index.ts";
 
-/** Each model's color, which its park and its place on the ladder share. */
+/** Each model's color, which its flags and its place on the ladder share. */
 export const MODEL_HUES: Record<string, Hue> = {
   Linearizable: "blue",
   Sequential: "indigo",
@@ -24,7 +24,7 @@ export const MODEL_HUES: Record<string, Hue> = {
 
 const FLAGS = ["orange", "purple", "cyan", "lime"] as const;
 
-/** Draws the sky, the lawn, and a string of flags, in the model’s color if there is one. */
+/** Draws the sky, the lawn, and a string of flags. The flags have the model’s color, if there is one. */
 export function Park({
   width,
   height,
@@ -33,7 +33,7 @@ export function Park({
 }: Record<"width" | "height" | "horizon", number> & { hue?: Hue | undefined }) {
   return (
     <>
-      <Scenery width={width} height={height} rx={12} fill={hue ? tint(hue, 0.14) : SCENERY.sky} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
       <path
         d={`M0 ${horizon} q${width / 4} -50 ${width / 2} -14 t${width / 2} -10 v60 H0 Z`}
         style={{ fill: SCENERY.hill }}
@@ -134,6 +134,19 @@ export function Dish({
         <path d="M-21 8 h42" strokeWidth={2.5} />
       </g>
       {hasName && <Text y={19} text={food} size={13} />}
+    </>
+  );
+}
+
+/** Draws the place of a dish on a board that doesn't list any food yet. */
+export function EmptyPlate() {
+  return (
+    <>
+      <g style={{ stroke: color("gray"), fill: "none" }}>
+        <path d="M-16 7 v-16 q0 -4 4 -4 h24 q4 0 4 4 v16" strokeWidth={1.4} strokeDasharray="3 3" />
+        <path d="M-21 8 h42" strokeWidth={2.5} />
+      </g>
+      <Text y={19} text="No food" hue="gray" size={13} />
     </>
   );
 }

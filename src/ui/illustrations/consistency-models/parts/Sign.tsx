@@ -1,6 +1,6 @@
 /** A replica, drawn as a notice board with its copy of the plan. */
 import { At, Chip, Crown, Explained, Head, Mark, Text, useEnvironment } from "../../kit/index.ts";
-import { Board, Dish, Page } from "./Props.tsx";
+import { Board, Dish, EmptyPlate, Page } from "./Props.tsx";
 
 export const SIGN = { width: 112, height: 92 };
 
@@ -15,12 +15,15 @@ interface SignProps {
   readonly roomyScale: number | undefined;
   /** Whether any claims on the van take the place of the plan. */
   readonly showsClaims: boolean;
+  /** Whether food is part of the story, so that a board without any says so. */
+  readonly showsFood: boolean;
   /** Whether the board has let its guest down, or brought everyone together. */
   readonly outcome: "bad" | "good" | undefined;
 }
 
 /** Draws the board around the origin. With `isHidden`, the learner can't know what's on it. */
-export function Sign({ id, isHidden, hasWarning, roomyScale, showsClaims, outcome }: SignProps) {
+export function Sign(props: SignProps) {
+  const { id, isHidden, hasWarning, roomyScale, showsClaims, showsFood, outcome } = props;
   const { nodeOf, faceOf, isForChild, you } = useEnvironment();
   const node = nodeOf(id);
   if (!node) return null;
@@ -89,14 +92,19 @@ export function Sign({ id, isHidden, hasWarning, roomyScale, showsClaims, outcom
           );
         })
       ) : (
-        <At x={food ? -25 : 23} y={9}>
+        <At x={25} y={9}>
           <Page day={valueOf("x") ?? "?"} />
         </At>
       )}
-      {!hasClaims && !food && <Text x={-25} y={9} text={"Party\nday"} size={14} />}
-      {food && (
-        <At x={25} y={8}>
-          <Dish food={food} />
+      {!hasClaims && (
+        <At x={-24} y={8}>
+          {food ? (
+            <Dish food={food} />
+          ) : showsFood && !isHidden ? (
+            <EmptyPlate />
+          ) : (
+            <Text y={1} text={"Party\nday"} size={14} />
+          )}
         </At>
       )}
       {hasWarning && severity === "warning" && caption && !isHidden && (

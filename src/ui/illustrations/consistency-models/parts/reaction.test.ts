@@ -49,3 +49,16 @@ test.each([
   const { facts } = figureOf(play(scenario, "2-own-copy.txt", time), "pair") as Illustration<Party>;
   expect(isSecondLook(facts.requests)).toBe(expected);
 });
+
+test("no one gives in while the copies still disagree", () => {
+  const { facts } = figureOf(
+    play(scenario, "5-challenge.txt", 3.15),
+    "party",
+  ) as Illustration<Party>;
+  expect(reactionOf("c1", facts.requests, false)).toMatchObject({ mood: "sad" });
+});
+
+test("Bob's cake names the day that he just read", () => {
+  const { facts } = figureOf(play(scenario, "4-cake.txt", 1.7), "party") as Illustration<Party>;
+  expect(reactionOf("c2", facts.requests, false)?.text).toBe("Read Sun.\nSaved Cake");
+});

@@ -35,6 +35,20 @@ function hasExisted(requests: readonly Request[], day: string, food: string): bo
   });
 }
 
+/** A read is the reason for a write only if the write follows it within this many µs. */
+const RECENT = 1_000_000;
+
+/** Describes a write, along with the day that its author just read, because the write depends on that day. */
+function describeWrite(write: Request, before: Request | undefined): string {
+  const isAfterRead =
+    before?.f === "read" &&
+    before.key === "x" &&
+    before.answeredAt !== undefined &&
+    write.sentAt! - before.answeredAt < RECENT;
+  const words = write.to === null ? `Saving ${write.value}…` : `Saved ${write.value}`;
+  return isAfterRead ? `Read ${before.value}.\n${words}` : words;
+}
+
 /** Returns a client's reaction to its latest request, or null if it has nothing to say. */
 export function reactionOf(
   client: string,
@@ -49,7 +63,7 @@ export function reactionOf(
   if (last.hasFailed) return { text: "No answer!", ...HURT };
   if (last.to === null) {
     const question = isVan ? "Is the van taken?" : key === "x" ? "Which day?" : "Any food?";
-    const news = isVan ? "I want the van…" : `Saving ${value}…`;
+    const news = isVan ? "I want the van…" : describeWrite(last, own.at(-2));
     return { text: f === "read" ? question : news, mood: "neutral" };
   }
   if (isVan) {
@@ -65,7 +79,7 @@ export function reactionOf(
   }
   // The first write only sets the scene, so its bubble goes away once the story starts.
   if (f === "write" && last === requests[0] && requests.length > 1) return null;
-  if (f === "write") return { text: `Saved ${value}`, ...FINE };
+  if (f === "write") return { text: describeWrite(last, own.at(-2)), ...FINE };
   if (key !== "x")
     return { text: value === NOTHING ? "No food yet" : `${value}!`, mood: "neutral" };
   const food = own.findLast((one) => one.f === "read" && one.key === "y")?.value;
@@ -77,10 +91,12 @@ export function reactionOf(
       ? { text: `${plan}\n(old plan)`, mood: "neutral", hue: "warning" }
       : { text: `${plan}!`, ...FINE };
   }
-  const wanted = own.findLast((one) => one.f === "write" && one.key === "x")?.value;
+  // No one is attached to the day that only sets the scene.
+  const days = requests.filter((one) => one.key === "x" && one.from > 0);
+  const wanted = days.findLast((one) => one.client === client && one.f === "write")?.value;
   if (wanted && wanted !== value) {
-    const other = requests.findLast((one) => one.client !== client && one.key === "x");
-    return other?.f === "read" && other.value === value
+    const latest = [...new Map(days.map((one) => [one.client, one])).values()];
+    return latest.length > 1 && latest.every((one) => one.f === "read" && one.value === value)
       ? { text: `Oh, fine.\n${value} it is.`, mood: "neutral" }
       : { text: `${value}? But I\nsaid ${wanted}!`, ...HURT };
   }
@@ -117,7 +133,7 @@ export function turnoutOf(requests: readonly Request[]): ReadonlyMap<string, rea
 }
 
 /** The longest average wait that the final challenge allows, in µs. */
-const SLOW_READ = 300_000;
+export const WAIT_LIMIT = 300_000;
 
 /** Makes a reaction say how long the latest request took, in the final challenge's round about the menu. */
 export function withWait(
@@ -126,11 +142,10 @@ export function withWait(
   requests: readonly Request[],
 ): Reaction | null {
   const last = requests.findLast((one) => one.client === client);
-  const isMenu = requests.some(({ value }) => value === "Pie");
-  if (!reaction || !isMenu || last?.key !== "y" || last.answeredAt === undefined) return reaction;
+  if (!reaction || last?.key !== "y" || last.answeredAt === undefined) return reaction;
   const wait = last.answeredAt - last.sentAt!;
   return {
     text: `${last.f === "read" ? "Read" : "Saved"} ${last.value}\nin ${(wait / 1_000_000).toFixed(2)} s`,
-    ...(wait > SLOW_READ ? BEHIND : FINE),
+    ...(wait > WAIT_LIMIT ? BEHIND : FINE),
   };
 }
