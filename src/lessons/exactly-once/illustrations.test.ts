@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
 import type { Street } from "../../protocols/exactly-once/street.ts";
 import { figureOf, play } from "../testing/play.ts";
+import type { Payday } from "./illustrations.ts";
 import { scenario } from "./scenario.ts";
 
 const figureAt = (run: string, seconds: number, id: string) =>
@@ -120,4 +121,23 @@ test.each([
   expect(figureAt(run, 3.5, "writes")).toMatchObject({
     facts: { bank: { changes: states.map((state) => ({ state })) } },
   });
+});
+
+test("payday's longest line keeps every retry", () => {
+  const start = "set workload off; set resend 100ms; latency all 50ms; slow bank 200ms";
+  const payments = `at 1s ${PAY}; at 1.6s client bob transfer carol 10; at 2.2s client carol transfer alice 10`;
+  const lineAt = (seconds: number) =>
+    (figureOf(play(scenario, `${start}; ${payments}`, seconds), "payday") as Illustration<Payday>)
+      .facts.line;
+  const carols = lineAt(3.65).filter(({ client }) => client === "carol");
+  expect(carols.map(({ isRetry }) => isRetry)).toEqual([
+    false,
+    ...Array.from({ length: 14 }, () => true),
+  ]);
+});
+
+test("the line empties even if the bank's full queue dropped some retries", () => {
+  const start = "set workload off; set resend 100ms; latency all 50ms";
+  const run = play(scenario, `${start}; at 0.5s pause bank; at 1s ${PAY}; at 3s resume bank`, 8);
+  expect(figureOf(run, "payday")).toHaveProperty("facts.line", []);
 });

@@ -23,6 +23,7 @@ import { BANK } from "../../protocols/exactly-once/selectors.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import * as faultPresets from "./presets.ts";
+import { overlap, payday } from "./illustrations.ts";
 import { lab } from "./lab.ts";
 
 const ACCOUNTS = ["alice", "bob", "carol"];
@@ -94,6 +95,8 @@ export const scenario = lesson({
       { id: "transfer", label: "transfer", counts: (op) => op.f === "transfer" },
     ]),
     dilemma,
+    overlap,
+    payday,
     ...whatIfs,
     street("everyone", ACCOUNTS),
     street("both-pay", ["alice", "bob"]),

@@ -18,8 +18,8 @@ import { Cheer } from "../kit/Cheer.tsx";
 import { balanceAfter, dueAfter, GIFT, REQUESTS, type Arrival } from "./parts/balances.ts";
 import { Coins } from "./parts/Coins.tsx";
 
-const WIDE = { font: 20, top: 92, button: 52, zoom: 1.25 };
-const NARROW = { font: 13, top: 66, button: 44, zoom: 0.8 };
+const WIDE = { font: 20, top: 92, button: 52, indent: 116, zoom: 1.25 };
+const NARROW = { font: 13, top: 66, button: 44, indent: 44, zoom: 0.8 };
 
 const MESSAGES = {
   first: { text: "Request", hue: "blue" },
@@ -51,7 +51,7 @@ function Card({ text, coins, due, remark, isTest, width, height }: CardProps) {
   return (
     <>
       <Panel x={-width / 2} y={0} width={width} height={height} hue={hue} />
-      <Text y={1.2 * font} text={text} size={1.1 * font} weight={800} />
+      <Text y={1.6 * font} text={text} size={1.1 * font} weight={800} />
       <At x={-0.29 * width} y={floor} scale={zoom}>
         <Coins count={coins} due={due} />
       </At>
@@ -67,13 +67,13 @@ function Card({ text, coins, due, remark, isTest, width, height }: CardProps) {
 
 function Picture({ width, height }: PictureProps<null>) {
   const [arrivals, setArrivals] = useState<readonly Arrival[]>([]);
-  const { font, top, button } = width > 500 ? WIDE : NARROW;
+  const { font, top, button, indent } = width > 500 ? WIDE : NARROW;
   const due = dueAfter(arrivals);
   const balances = REQUESTS.map(({ repeat }) => balanceAfter(arrivals, repeat));
   const isSolved = balances.filter((coins) => coins !== due).length === 2;
   const isOpen = !isSolved && arrivals.length < MOST;
   const hasGift = arrivals.includes("gift");
-  const [slot, column] = [(width - 8) / (MOST + 1), (width - 8) / REQUESTS.length];
+  const [slot, column] = [(width - indent - 4) / (MOST + 1), (width - 8) / REQUESTS.length];
   const hasRetried = arrivals.length > 0;
   const tape = ["first", ...arrivals] as const;
   const buttons = [
@@ -104,19 +104,24 @@ function Picture({ width, height }: PictureProps<null>) {
         size={font}
       />
       <ExampleTag x={width - 8} y={0.25 * top} anchor="end" size={13} />
-      {Array.from({ length: MOST + 1 }, (_, i) => {
-        const kind = tape[i];
-        return (
-          <Chip
-            key={i}
-            x={4 + slot * (i + 0.5)}
-            y={0.68 * top}
-            {...(kind ? MESSAGES[kind] : { text: "?", look: "open" })}
-            size={font}
-            width={slot - 16}
-          />
-        );
-      })}
+      <Text
+        x={10}
+        y={0.68 * top}
+        anchor="start"
+        text={width > 500 ? "Bank gets:" : "Bank\ngets:"}
+        size={font}
+        weight={500}
+      />
+      {tape.map((kind, i) => (
+        <Chip
+          key={i}
+          x={indent + slot * (i + 0.5)}
+          y={0.68 * top}
+          {...MESSAGES[kind]}
+          size={font}
+          width={slot - 6}
+        />
+      ))}
       <g aria-live="polite">
         {REQUESTS.map(({ text }, i) => (
           <At key={text} x={4 + column * (i + 0.5)} y={top}>

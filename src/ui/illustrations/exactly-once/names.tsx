@@ -2,9 +2,9 @@
 import { At, Chip, color, Envelope, ExampleTag, Panel, SCENERY, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
 
-const HEADINGS = ["The app", "Times paid", "Semantics", "In some\ntextbooks"];
+const HEADINGS = ["The app", "Times paid", "Semantics"];
 /** Each column's center, as a fraction of the width. */
-const COLUMNS = [0.19, 0.42, 0.655, 0.875];
+const COLUMNS = [0.2, 0.49, 0.795];
 const DESIGNS = [
   {
     app: "Sends once",
@@ -20,15 +20,15 @@ const DESIGNS = [
     runs: "1 or more",
     receipts: ["sure", "extra"],
     name: "at least once",
-    alias: "the same",
+    alias: null,
   },
   {
     app: "Retries, same ID",
     requests: ["#1", "#1"],
     runs: "1",
     receipts: ["sure"],
-    name: "exactly once\n(in effect)",
-    alias: "“at most\nonce”",
+    name: "effectively once",
+    alias: "“at most once”",
   },
 ] as const;
 const HUES = { maybe: "gray", sure: "good", extra: "bad" } as const;
@@ -45,7 +45,13 @@ function Picture({ width, height }: PictureProps<null>) {
       ))}
       {DESIGNS.map(({ app, requests, runs, receipts, name, alias }, row) => (
         <At key={app} y={top + band * (row + 0.5) - 4}>
-          <Panel x={12} y={4 - band / 2} width={width - 24} height={band - 8} />
+          <Panel
+            x={12}
+            y={4 - band / 2}
+            width={width - 24}
+            height={band - 8}
+            {...(runs === "1" && { hue: "good" as const })}
+          />
           {requests.map((label, i) => (
             <At key={i} x={xOf(0) + 52 * zoom * (i - (requests.length - 1) / 2)} y={-0.22 * band}>
               <Envelope size={42 * zoom} />
@@ -71,13 +77,23 @@ function Picture({ width, height }: PictureProps<null>) {
           <Text x={xOf(1)} y={0.28 * band} text={runs} size={size} />
           <Chip
             x={xOf(2)}
+            y={alias ? -0.2 * band : 0}
             text={name}
             hue={runs === "1" ? "good" : "gray"}
             look={runs === "1" ? "solid" : "soft"}
             size={size}
-            width={0.22 * width}
+            width={0.31 * width}
           />
-          <Text x={xOf(3)} text={alias} size={size} weight={500} />
+          {alias && (
+            <Text
+              x={xOf(2)}
+              y={0.2 * band}
+              text={`Some textbooks:\n${alias}`}
+              hue="gray"
+              size={width > 500 ? 15 : 13}
+              weight={500}
+            />
+          )}
         </At>
       ))}
       <ExampleTag x={width - 12} y={height - 17} anchor="end" size={13} />

@@ -10,7 +10,7 @@ export const GIFT = 20;
 export const REQUESTS = [
   { text: "Subtract 10", repeat: (coins: number) => coins - 10 },
   { text: "Set to 90", repeat: () => PAID },
-  { text: "−10, with an ID", repeat: (coins: number) => coins },
+  { text: "Subtract 10\nwith an ID", repeat: (coins: number) => coins },
 ];
 
 /** Returns Bob's balance after these arrivals, if each retry has the given effect. */
