@@ -189,7 +189,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     const isKept =
       deciding !== null ||
       (end === "storage" ? last?.label !== "Done" : last?.label.startsWith("Grant"));
-    return own.filter((one) => !write && (one.fate === "flying" || (one === last && isKept)));
+    return own
+      .filter((one) => !write && (one.fate === "flying" || (one === last && isKept)))
+      .map((one) => (one.label.startsWith("Release") ? { ...one, label: "Release" } : one));
   };
   // On a phone, the third rider's messages to the booth pass through the verdict's place.
   const isCrossed =
@@ -249,7 +251,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Link
             a={id}
             b="lock"
-            from={isLarge ? [x - reach(countdown !== null), rowOf(i)] : right}
+            // The first rider's link starts high, so that its messages pass above her name.
+            from={
+              isLarge
+                ? [x - reach(countdown !== null), rowOf(i) - (i === 0 ? 0.3 * person : 0)]
+                : right
+            }
             to={[
               booth.x + ((isLarge ? 1 : -1) * booth.width) / 2,
               booth.y + (0.5 + 0.3 * spread) * booth.height,
