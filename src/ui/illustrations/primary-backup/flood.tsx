@@ -57,8 +57,9 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Write[]>)
   const hops = write?.hops ?? [];
   const has = (id: string) => hops.some(({ to, arrived }) => to === id && arrived !== null);
   // The two backups are equally far away, so one message stands for both.
+  const isDrawn = (id: string) => id in places && id !== "n3";
   const flying = hops.find(
-    ({ from, to, arrived }) => arrived === null && from !== "n3" && to !== "n3",
+    ({ from, to, arrived }) => arrived === null && isDrawn(from) && isDrawn(to),
   );
   const bendOf = (from: string, to: string) =>
     (places[from]![0] < places[to]![0] ? 1 : -1) * 0.25 * house;
