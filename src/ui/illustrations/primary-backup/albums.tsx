@@ -219,6 +219,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       ))}
+      {/* A rejection starts at its photo, so the messages are drawn on top. */}
+      {rejections.map(({ index, photo }) => (
+        <At key={index} x={right + (width > 500 ? 36 : 24)} y={row(index) + 0.26 * book.height}>
+          <Rejected photo={photo} size={width > 500 ? 54 : 30} />
+        </At>
+      ))}
       {clients.map((id, i) => {
         const screen = screens[id];
         const isTrusting = !isLab && screen?.isUpload === true;
@@ -337,11 +343,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           })
           .toReversed(),
       )}
-      {rejections.map(({ index, photo }) => (
-        <At key={index} x={right + (width > 500 ? 36 : 24)} y={row(index) + 0.26 * book.height}>
-          <Rejected photo={photo} size={width > 500 ? 54 : 30} />
-        </At>
-      ))}
       {facts.waits && isTall && !isPlanning && (
         <At x={left} y={row(0)}>
           <Waited album={albums[0]!} waits={facts.waits} {...book} />
