@@ -82,6 +82,11 @@ function groups(): Rolldown.CodeSplittingGroup[] {
       name: "raft-parts",
       test: /\/illustrations\/raft-replication\/parts\/(lab|traffic|Skyline)\./,
     },
+    // The first picture of log replication needs these parts, which a later picture shares.
+    {
+      name: "train-parts",
+      test: /\/illustrations\/raft-replication\/(trains|parts\/(Row|Stock))\./,
+    },
     {
       name: "membership-parts",
       test: /\/illustrations\/raft-membership\/(council|parts\/(Cluster|Tallies|Showtime|describe))\./,
