@@ -156,17 +156,16 @@ test("that button is either whole or hidden, wherever the pane's edge falls", as
   await page.goto("./#/raft-replication?scene=1.4");
   await expect(legend(page).getByRole("listitem").first()).toBeAttached();
   const more = page.getByRole("button", { name: "More symbols" });
-  // This margin pushes the whole legend just below the edge of the screen.
-  await legend(page).evaluate((list) => {
-    const box = list.parentElement!;
-    box.style.marginTop = "0";
-    box.style.marginTop = `${Math.max(0, innerHeight + 8 - box.getBoundingClientRect().top)}px`;
-  });
+  /** Moves the legend until its list begins this many CSS pixels below the edge of the screen. */
+  const moveList = (offset: number) =>
+    legend(page).evaluate((list, below) => {
+      const { style } = list.parentElement!;
+      style.marginTop = "0";
+      style.marginTop = `${innerHeight + below - list.getBoundingClientRect().top}px`;
+    }, offset);
+  await moveList(-15);
+  await expect(more).toBeInViewport({ ratio: 0.95 });
+  await moveList(40);
   await expect(legend(page)).not.toBeInViewport();
   await expect(more).toBeHidden();
-  await legend(page)
-    .getByRole("listitem")
-    .first()
-    .evaluate((first) => first.scrollIntoView({ block: "end" }));
-  await expect(more).toBeInViewport({ ratio: 0.95 });
 });
