@@ -17,8 +17,8 @@ import { gatesPassedBy, othersIn, verdictsOn } from "./checkpoint.ts";
 import { Balloon, hueFor, Stamp } from "./Messages.tsx";
 
 const RULES = [
-  { wide: "Is it the\nsender’s\nnext one?", narrow: "Sender’s\nnext?" },
-  { wide: "Has Cat\nseen its other\ncauses?", narrow: "Seen the\nrest?" },
+  { wide: "Is it the\nsender’s\nnext one?", narrow: "Is it\nnext?" },
+  { wide: "Has Cat\nseen its other\ncauses?", narrow: "Causes\nseen?" },
 ];
 
 /** Draws a barrier across a road. Its two arms fold away to let a message pass. */
