@@ -268,7 +268,7 @@ export const calendar = {
   read: () => [],
   plots: () => [],
   figure({ tried }: Tally, world: World): Illustration<Calendar> {
-    // A toy restarts its run whenever a handle moves, so the picture has to exist before the first dawn.
+    // A toy replays its run from the beginning, and its handles must stay on the screen before the first dawn.
     const now = tried.at(-1);
     const { confirmations, copies } =
       now ?? settingOf(world, numberOf(world.settings.parameters["confirmations"]));
