@@ -24,7 +24,9 @@ const PINGS = source("worker/answer-pings.ts");
 const COMPONENTS = ["sandbox/from-design.ts", "sandbox/components/users.ts"].map(source);
 /** The SDK's chunk gets the framework's modules that at least this many lessons use. */
 const POPULAR = 14;
-const FRAMEWORK = /\/src\/(sim|sdk|checker\/online|checker(?=\/\w+\.ts))\//;
+/** Matches the framework, except for the versioned values, which the lessons with the largest first visits don't use. */
+const FRAMEWORK =
+  /\/src\/(sim|sdk|checker\/online|checker(?=\/\w+\.ts))\/(?!structures\/(siblings|version-vector))/;
 
 /** Matches the code that only the page runs. No worker may share a chunk with it. */
 const PAGE_ONLY = /\/node_modules\/|\/src\/(ui|lessons)\//;
@@ -86,6 +88,10 @@ function groups(): Rolldown.CodeSplittingGroup[] {
     {
       name: "train-parts",
       test: /\/illustrations\/raft-replication\/(trains|parts\/(Row|Stock))\./,
+    },
+    {
+      name: "airport-parts",
+      test: /\/illustrations\/raft-reads\/(airport|parts\/stale)\./,
     },
     {
       name: "membership-parts",
