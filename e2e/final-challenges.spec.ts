@@ -2,9 +2,22 @@
  * Tests how final challenges are played. `every-lesson.spec.ts` wins them, and every plan of every challenge is
  * tested without a browser.
  */
+import { globSync } from "node:fs";
+import { basename, dirname } from "node:path";
 import { expect, test, type Page } from "@playwright/test";
+import {
+  MIN_WINDOW_WIDTH,
+  minWindowHeight,
+} from "../src/ui/features/final-challenge/plan-placement.ts";
+import { readFinalChallengeFile } from "../tools/vite/lessons.ts";
 import { swipe } from "./pages/drag.ts";
-import { choose, openUnlocked, option, verdictOf } from "./pages/final-challenge.ts";
+import {
+  challengeFileOf,
+  choose,
+  openUnlocked,
+  option,
+  verdictOf,
+} from "./pages/final-challenge.ts";
 import { SCREENS } from "./pages/legibility.ts";
 import { Reader } from "./pages/reader.ts";
 import { axeViolations } from "./pages/scan.ts";
@@ -107,6 +120,45 @@ test("switching to the child's story while a challenge loads doesn't open it", a
   await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
   await expect(reader.button("Run my plan")).toHaveCount(0);
 });
+
+test("a link to a challenge shows no other step's text while it loads", async ({ page }) => {
+  const reader = new Reader(page);
+  const code = Promise.withResolvers<void>();
+  await page.route("**/assets/challenge-player-*.js", (route) =>
+    code.promise.then(() => route.continue()),
+  );
+  await page.goto("./#/quorum?scene=4.exercise");
+  await expect(reader.button("Back to lesson")).toBeVisible();
+  await page.evaluate(() => void (location.hash = "#/quorum?scene=final"));
+  await expect(reader.text).toHaveText("Loading…");
+  await expect(page.locator("main [role=status][aria-busy]")).toBeEmpty();
+  code.resolve();
+  await expect(reader.button("Run my plan")).toBeVisible();
+  await expect(page).toHaveURL(/scene=final$/);
+});
+
+/** A picture on a shorter stage would be too small to plan in, in CSS pixels. */
+const MIN_STAGE_HEIGHT = 470;
+const heightFor = (lesson: string): number =>
+  minWindowHeight(readFinalChallengeFile(challengeFileOf(lesson)));
+/** One lesson for each window height at which a plan moves under the picture. */
+const BY_HEIGHT = new Map(
+  globSync(challengeFileOf("*"))
+    .toSorted()
+    .map((path) => basename(dirname(path)))
+    .map((lesson) => [heightFor(lesson), lesson]),
+);
+
+for (const [height, lesson] of BY_HEIGHT)
+  test(`a plan that goes under the picture at ${height} px leaves it room`, async ({ page }) => {
+    const plan = page.locator("main").getByRole("group", { name: "Your plan" });
+    await page.setViewportSize({ width: MIN_WINDOW_WIDTH, height });
+    await openUnlocked(page, lesson);
+    await expect(plan).toBeInViewport({ ratio: 1 });
+    expect((await page.locator("#stage").boundingBox())!.height).toBeGreaterThan(MIN_STAGE_HEIGHT);
+    await page.setViewportSize({ width: MIN_WINDOW_WIDTH, height: height - 1 });
+    await expect(new Reader(page).text.getByRole("group", { name: "Your plan" })).toBeVisible();
+  });
 
 test("a learner improves a plan, and keeps the medal after a reload", async ({ page }) => {
   const reader = new Reader(page);

@@ -174,15 +174,19 @@ export class LessonPlayer {
     }
     const lesson = this.#trackOf(source);
     const position = positionOf(lesson, at ?? "") ?? CARD;
+    const isOnTheWay = isFinal || hasTurn(lesson, exercise);
     // Keep the lecturer's playlist and captions across a visit to the lab.
     this.state.setState({
       id,
       lesson,
+      isOnTheWay,
       ...(!known && position),
       ...((present || !known || Object.keys(captions).length > 0) && { playList, captions }),
     });
-    if (hasTurn(lesson, exercise)) return this.goToExercise(exercise);
-    if (isFinal) return this.startChallenge();
+    if (isOnTheWay)
+      return (isFinal ? this.startChallenge() : this.goToExercise(exercise)).finally(() => {
+        if (this.lab.page.getState().route === route) this.state.setState({ isOnTheWay: false });
+      });
     // When the learner returns from the lab, jump to the end of the step that they left instead of replaying it.
     if (known && left?.lesson === id && left.at === at) return this.restore();
     await this.#moveTo(position, play === false ? "end" : "play");
@@ -240,7 +244,8 @@ export class LessonPlayer {
 
   /** The caption below the canvas. The lecturer's caption takes precedence. */
   get caption(): string {
-    const { lesson, scene, part, captions } = this.state.getState();
+    const { lesson, scene, part, captions, isOnTheWay } = this.state.getState();
+    if (isOnTheWay) return "";
     const parts = lesson?.scenes[scene]?.parts.slice(0, part + 1);
     if (!parts) return (scene < 0 && lesson?.opening.caption) || "Lesson complete";
     const own = captions[this.beat!];

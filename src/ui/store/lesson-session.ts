@@ -52,6 +52,8 @@ export interface LessonPlayerState extends Position {
   readonly moving: boolean;
   /** Whether the run has reached the state that the caption describes. */
   readonly settled: boolean;
+  /** Whether a link's exercise or final challenge is opening. The player passes through another step to get there. */
+  readonly isOnTheWay?: boolean;
   /** Whether the learner asked to see the current step again, and so already knows how it ends. */
   readonly isReplay?: boolean;
   /**

@@ -1,6 +1,6 @@
 import type { Lab } from "../../store/lab.ts";
 import { getLessonPlayer } from "../../store/lesson-player.ts";
-import { EXERCISE, FINAL_CHALLENGE, type Route } from "../../store/routes.ts";
+import type { Route } from "../../store/routes.ts";
 
 /**
  * Has the lesson player enter each lesson that the route names, and keeps the URL on the current step, so that a reload
@@ -9,23 +9,16 @@ import { EXERCISE, FINAL_CHALLENGE, type Route } from "../../store/routes.ts";
 export function followLesson(lab: Lab): void {
   const player = getLessonPlayer(lab);
   let entered: Extract<Route, { type: "scenes" }> | null = null;
-  let isOnTheWay = false;
   const follow = (): void => {
     const { route } = lab.page.getState();
     if (entered) player.leave();
     entered = route.type === "scenes" ? route : null;
     if (entered) void player.enter(entered.lesson, entered.at);
-    // The player reaches an exercise or a final challenge by way of another step, which must stay out of the URL.
-    isOnTheWay = entered?.at === FINAL_CHALLENGE || entered?.at?.endsWith(EXERCISE) === true;
-    if (isOnTheWay)
-      lab.openings.after(() => {
-        isOnTheWay = false;
-        showStep();
-      });
   };
   const showStep = (): void => {
-    if (lab.page.getState().route !== entered || !player.hasEntered || isOnTheWay) return;
-    if (player.state.getState().id !== entered.lesson) return;
+    if (lab.page.getState().route !== entered || !player.hasEntered) return;
+    const { id, isOnTheWay } = player.state.getState();
+    if (id !== entered.lesson || isOnTheWay) return;
     const hash = player.link("lecturer");
     if (hash !== lab.loader.address) lab.loader.replaceAddress(hash);
   };

@@ -54,6 +54,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
   useFit(pane, brief && lesson !== null);
   if (!lesson) return <aside className={styles.pane} />;
   const here = lesson.scenes[scene]?.parts[part];
+  const isLoading = state.isOnTheWay && !inTurn;
   const beat = !inTurn && here?.type === "beat" ? here : null;
   return (
     <aside
@@ -66,7 +67,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
       data-reading={beat !== null && !beat.sliders}
       data-summary={scene >= 0 && !here && !challenge && !presenter}
     >
-      {here && !inTurn && !presenter && (
+      {here && !inTurn && !isLoading && !presenter && (
         <EarlierText lesson={lesson} scene={scene} part={part} level={level} />
       )}
       <div ref={current} className={styles.current}>
@@ -75,6 +76,8 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
             <LazyFinalChallenge player={challenge} part="card" />
             {!brief && <LazyPictureLegend />}
           </>
+        ) : isLoading ? (
+          <p>Loading…</p>
         ) : scene < 0 ? (
           <OpeningCard key={id} opening={lesson.opening} />
         ) : !here ? (
