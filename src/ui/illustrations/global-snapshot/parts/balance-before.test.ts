@@ -1,18 +1,18 @@
 import { expect, test } from "vitest";
-import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import { balanceBefore } from "./balance-before.ts";
 
 const facts = {
   banks: [{ id: "p" }, { id: "q" }],
   audit: { money: 200 },
   diagram: {
+    from: 0,
     events: [
       { node: "p", at: 1, mark: "records 100", cut: true },
       { node: "p", at: 2, mark: "−10" },
       { node: "q", at: 4, mark: "+10" },
     ],
   },
-} as unknown as Town;
+};
 
 test.each([
   [2, [100, 100]],

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import type { Town } from "../../../../protocols/global-snapshot/town.ts";
 import { matchingSpans } from "./matching-spans.ts";
 
 const facts = {
@@ -12,7 +11,7 @@ const facts = {
       { node: "p", at: 5, mark: "+10" },
     ],
   },
-} as unknown as Town;
+};
 
 test("a photo matches until the bank pays, and again once it's paid back", () => {
   expect(matchingSpans(facts, "p", 7)).toEqual([

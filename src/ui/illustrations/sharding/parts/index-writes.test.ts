@@ -2,16 +2,22 @@ import { expect, test } from "vitest";
 import type { Indexes } from "../../../../protocols/sharding/depot.ts";
 import { afterWrites, dinnerIn } from "./index-writes.ts";
 
-const facts = {
+const counter = (id: string) => ({ id, size: 1, ranges: [], rows: [] });
+
+const facts: Indexes = {
   city: "Rome",
   destination: "Lima",
   counters: [
-    { id: "s1", rows: [], list: { city: "Lima", keys: [] } },
-    { id: "s2", rows: [{ key: "420", city: "Rome" }], list: { city: "Oslo", keys: [] } },
-    { id: "s3", rows: [], list: { city: "Rome", keys: ["420"] } },
-    { id: "s4", rows: [], list: null },
+    { ...counter("s1"), list: { city: "Lima", keys: [] } },
+    {
+      ...counter("s2"),
+      rows: [{ key: "420", city: "Rome", standing: "served" }],
+      list: { city: "Oslo", keys: [] },
+    },
+    { ...counter("s3"), list: { city: "Rome", keys: ["420"] } },
+    { ...counter("s4"), list: null },
   ],
-} as unknown as Indexes;
+};
 
 test.each([
   [[], "My dinner is in Rome!", false, false],
