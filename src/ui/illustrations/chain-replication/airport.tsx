@@ -27,7 +27,7 @@ import { ClientWires } from "./parts/ClientWires.tsx";
 import { Gate, Plane } from "./parts/Hall.tsx";
 import { LabClients } from "./parts/LabClients.tsx";
 import { Master } from "./parts/Master.tsx";
-import { Partition } from "./parts/Partition.tsx";
+import { Border } from "./parts/Border.tsx";
 import { remarkOf } from "./parts/remark.ts";
 import { Roof } from "./parts/Roof.tsx";
 import { useScene } from "./parts/scene.ts";
@@ -86,7 +86,7 @@ function Picture(props: PictureProps<Airport>) {
         style={{ fill: SCENERY.stone }}
       />
       {hasPartition && (
-        <Partition
+        <Border
           right={row.right - (isLarge ? 1.31 : 1.23) * board}
           left={(alice[0] + bob[0]) / 2 + 0.14 * person}
           top={row.top - 10}

@@ -22,6 +22,7 @@ export { ExampleTag } from "./ExampleTag.tsx";
 export { Explained } from "./Explained.tsx";
 export { Handle } from "./Handle.tsx";
 export { Link } from "./Link.tsx";
+export { Partition, zigzag } from "./Partition.tsx";
 export { Crown, Emblem, Envelope, Mark, Panel, Timer } from "./Props.tsx";
 export { Scenery } from "./Scenery.tsx";
 export { shareLeft } from "./share-left.ts";

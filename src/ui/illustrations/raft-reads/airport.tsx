@@ -6,6 +6,7 @@ import {
   EDGE,
   Emblem,
   Link,
+  Partition,
   SCENERY,
   Scenery,
   Token,
@@ -25,7 +26,6 @@ import { PlanBars } from "./parts/PlanBars.tsx";
 import { isRoutine } from "./parts/routine.ts";
 import { Spared } from "./parts/Spared.tsx";
 import { isDeposed, isOldNews, isStale, isWithheld } from "./parts/stale.ts";
-import { Wall } from "./parts/Wall.tsx";
 
 interface Plan {
   readonly window: number;
@@ -384,7 +384,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         </At>
       )}
       <Gates labels={gates} width={width} height={plan.window} />
-      {walled >= 0 && <Wall path={plan.walls[walled]!} />}
+      {walled >= 0 && <Partition path={plan.walls[walled]!} look="bricks" thickness={12} />}
       {facts.desks.map((desk, i) => (
         <At key={desk.id} x={plan.desks[i]![0]} y={plan.desks[i]![1]}>
           <Clickable

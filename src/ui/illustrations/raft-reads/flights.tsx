@@ -4,6 +4,7 @@ import {
   At,
   Chip,
   Machine,
+  Partition,
   SCENERY,
   Scenery,
   Text,
@@ -15,7 +16,6 @@ import { Bandmate, describeTour, Skyline } from "../raft-replication/parts/Skyli
 import { Board } from "./parts/Board.tsx";
 import { Spared } from "./parts/Spared.tsx";
 import { isDeposed, isStale, isWithheld } from "./parts/stale.ts";
-import { Wall } from "./parts/Wall.tsx";
 
 /** `sky` is the window's height, and `venues` is where the room for the cities begins. */
 const WIDE = {
@@ -77,7 +77,7 @@ function Picture({ facts, width, height }: PictureProps<Airport>) {
       {isWithheld(facts.desks[0]!, facts) && (
         <Spared x={width > 500 ? 450 : 183} y={sky / 2} size={width > 500 ? 19 : 13} />
       )}
-      {isCut("n1", "n2") && <Wall path={wall} />}
+      {isCut("n1", "n2") && <Partition path={wall} look="bricks" thickness={12} />}
       {facts.desks.slice(1).map(({ id, role, city }, i) => (
         <At key={id} x={others[i]![0]} y={others[i]![1]}>
           {width > 500 && !isForChild ? (

@@ -6,14 +6,13 @@ import {
   At,
   Bubble,
   Chip,
-  color,
   EDGE,
   Emblem,
   FAINT,
+  Partition,
   SCENERY,
   Scenery,
   SURFACE,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -139,21 +138,21 @@ const saysSaved = (screen: Screen | undefined): boolean =>
   screen !== undefined && screen.isUpload && screen.outcome === "ok";
 
 /** Draws the partition around A's corner, which is a snowstorm for a child. */
-function Partition({ corner: [x, y] }: { readonly corner: Point }) {
+function Border({ corner: [x, y] }: { readonly corner: Point }) {
   const { isForChild } = useEnvironment();
   const d = `M${x} 0 V${y - BEND} q0 ${BEND} ${-BEND} ${BEND} H0`;
   return (
     <>
-      <g strokeLinecap="butt" style={{ fill: "none" }}>
+      {isForChild ? (
         <path
           d={d}
+          strokeLinecap="butt"
           strokeWidth={x / 14}
-          style={{ stroke: isForChild ? `light-dark(${SURFACE}, ${EDGE})` : tint("bad", 0.25) }}
+          style={{ fill: "none", stroke: `light-dark(${SURFACE}, ${EDGE})` }}
         />
-        {!isForChild && (
-          <path d={d} strokeWidth={3} strokeDasharray="9 6" style={{ stroke: color("bad") }} />
-        )}
-      </g>
+      ) : (
+        <Partition path={d} look="band" thickness={x / 14} />
+      )}
       {isForChild ? (
         [0.1, 0.3, 0.5, 0.7].map((at) => (
           <g key={at}>
@@ -318,7 +317,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         rx={12}
         fill={isForChild ? SCENERY.sky : SCENERY.wall}
       />
-      {isSplit && <Partition corner={corner} />}
+      {isSplit && <Border corner={corner} />}
       {hasPlug && (
         <Cord
           from={[at("op").x - person, at("op").y + 0.22 * person + 11]}

@@ -7,6 +7,7 @@ import {
   EDGE,
   Emblem,
   hueOf,
+  Partition,
   SCENERY,
   SURFACE,
   tint,
@@ -68,19 +69,7 @@ export function Crack({
   readonly zigzags?: number;
 }) {
   const line = `M${from.join(" ")} L${to.join(" ")}`;
-  if (useEnvironment().isForChild)
-    return (
-      <g strokeLinecap="butt" fill="none">
-        <path d={line} strokeWidth={22} style={{ stroke: color("brown") }} />
-        <path
-          d={line}
-          strokeWidth={18}
-          strokeDasharray="18 3"
-          style={{ stroke: tint("bad", 0.55) }}
-        />
-        <path d={line} strokeWidth={2} style={{ stroke: color("brown") }} />
-      </g>
-    );
+  if (useEnvironment().isForChild) return <Partition path={line} look="bricks" thickness={22} />;
   const edge = (side: number): Point[] =>
     Array.from({ length: zigzags + 1 }, (_, i) => {
       const [x, y] = along(from, to, i / zigzags);

@@ -1,20 +1,17 @@
-import { Chip, color, tint } from "../../kit/index.ts";
+import { Chip, Partition, tint, zigzag } from "../../kit/index.ts";
 
 const TEETH = 36;
 
 /** Draws a partition as a tear across the picture, and tints the side that is cut off above it. */
 export function Rift({ y, width }: { readonly y: number; readonly width: number }) {
-  const tear = Array.from(
-    { length: TEETH + 1 },
-    (_, i) => `${(i * width) / TEETH} ${y + (i % 2 === 0 ? 3 : -3)}`,
-  ).join(" L");
+  const tear = zigzag([0, y + 3], [width, y + 3], width / TEETH, [0, -6]).join(" ");
   return (
     <>
       <path
         d={`M${tear} V12 q0 -12 -12 -12 H12 q-12 0 -12 12 Z`}
         style={{ fill: tint("bad", 0.14) }}
       />
-      <path d={`M${tear}`} strokeWidth={3} style={{ fill: "none", stroke: color("bad") }} />
+      <Partition path={`M${tear}`} look="crack" thickness={3} />
       <Chip
         x={width - (width > 500 ? 10 : 3)}
         y={y}

@@ -1,5 +1,5 @@
 /** The brick wall of a partition. */
-import { along, color, SCENERY, tint, useEnvironment, type Point } from "../../kit/index.ts";
+import { along, color, Partition, SCENERY, useEnvironment, type Point } from "../../kit/index.ts";
 import type { Layout } from "./layout.ts";
 import type { Enclosure } from "./partition.ts";
 import { routeOf } from "./route.ts";
@@ -37,13 +37,7 @@ export function Wall({ layout }: { readonly layout: Layout }) {
   const points = link && [link.from, link.to].join(" ");
   return (
     <g strokeLinecap="butt" style={{ fill: "none" }}>
-      <path d={d} strokeWidth={isWide ? 14 : 8} style={{ stroke: color("brown") }} />
-      <path
-        d={d}
-        strokeWidth={isWide ? 10 : 5}
-        strokeDasharray="13 3"
-        style={{ stroke: tint("bad", 0.55) }}
-      />
+      <Partition path={d} look="bricks" thickness={isWide ? 14 : 8} />
       {points && (
         <>
           <polyline

@@ -10,6 +10,7 @@ import {
   color,
   FAINT,
   Link,
+  Partition,
   SCENERY,
   Scenery,
   SURFACE,
@@ -125,7 +126,7 @@ function Walls({
   if (walls.length === 0) return null;
   return (
     <>
-      <path d={walls.join(" ")} strokeWidth={5} style={{ fill: "none", stroke: color("bad") }} />
+      <Partition path={walls.join(" ")} look="crack" thickness={5} />
       {!isNarrow && props.facts.isLab && (
         <Chip
           x={width - 60}

@@ -1,6 +1,12 @@
 /** The part of a partition that crosses the lawn, above the shops that it separates from the coordinator. */
 import type { Street } from "../../../../protocols/two-phase-commit/street.ts";
-import { color, useEnvironment, type PictureProps, type Point } from "../../kit/index.ts";
+import {
+  Partition,
+  useEnvironment,
+  zigzag,
+  type PictureProps,
+  type Point,
+} from "../../kit/index.ts";
 import { DESK_HEIGHT, layoutOf } from "./layout.ts";
 import { clipboardSideOf } from "./partition.ts";
 import { useBorder } from "./Sides.tsx";
@@ -18,16 +24,6 @@ export function useRift(props: PictureProps<Street>) {
   if (!isShown || deciding !== null) return null;
   const owner = facts.shops.findIndex(({ id }) => isFull && id === facts.tally?.owner);
   return { crack, isRightward: cuts.at(-1) === true, clipboard: clipboardSideOf(cuts, owner) };
-}
-
-/** Returns the corners of a zigzag between two points, with every other corner moved by `swing`. */
-function zigzag(from: Point, to: Point, step: number, swing: Point): Point[] {
-  const [dx, dy] = [to[0] - from[0], to[1] - from[1]];
-  const count = 2 * Math.round(Math.hypot(dx, dy) / (2 * step));
-  return Array.from({ length: count + 1 }, (_, i): Point => [
-    from[0] + (dx * i) / (count || 1) + (i % 2) * swing[0],
-    from[1] + (dy * i) / (count || 1) + (i % 2) * swing[1],
-  ]);
 }
 
 export function Rift(props: PictureProps<Street>) {
@@ -49,11 +45,5 @@ export function Rift(props: PictureProps<Street>) {
     ...zigzag([foot + slant, level], end, step, [0, -tooth]),
     ...(clipboard === "far" ? zigzag(end, [turn, 0], step, [isNarrow ? -2 : -14, 0]) : []),
   ];
-  return (
-    <polyline
-      points={points.join(" ")}
-      strokeWidth={4}
-      style={{ fill: "none", stroke: color("bad") }}
-    />
-  );
+  return <Partition path={`M${points.join(" ")}`} look="crack" thickness={4} />;
 }
