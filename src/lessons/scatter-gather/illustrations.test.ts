@@ -4,6 +4,8 @@ import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
 test.each([
+  ["1-one-search", 1.4, "basic-library", "waits.1.scores", [98, 69, 57]],
+  ["2-straggler", 1.4, "basic-library", "waits.1.scores", []],
   ["2-straggler", 1.4, "library", "leaves.1.isSlow", true],
   ["5-challenge", 0.9, "library", "leaves.0.roundTrip", 380_000],
   ["7-deadline", 3.3, "library", "waits.1.answered", null],

@@ -28,7 +28,7 @@ import {
   tail,
 } from "../../protocols/scatter-gather/metrics.ts";
 import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
-import { library, libraryOnBudget } from "../../protocols/scatter-gather/library.ts";
+import { basicLibrary, library, libraryOnBudget } from "../../protocols/scatter-gather/library.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
   bothReplicasQueried,
@@ -136,6 +136,7 @@ export const scenario = lesson({
     timeline,
     merge,
     library,
+    basicLibrary,
     libraryOnBudget,
     searches,
     odds,

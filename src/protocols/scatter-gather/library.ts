@@ -22,6 +22,8 @@ export interface Wait {
   readonly answered: Micros | null;
   readonly original: Micros | null;
   readonly isCountedTwice: boolean;
+  /** The scores in the first response. */
+  readonly scores: readonly number[];
 }
 
 export interface Library {
@@ -49,6 +51,8 @@ export interface Library {
   readonly searched: number;
   /** Whether an exercise asks for a response within a second, with only one hedge. */
   readonly hasBudget?: boolean;
+  /** Whether the picture leaves out the spare copies and shows how the root merges the hits. */
+  readonly isBasic?: boolean;
 }
 
 /** Picks each hit's picture. Only two copies of the same hit look alike, unless the pictures run out. */
@@ -92,6 +96,7 @@ export const library: typeof timeline = {
           answered: responses[shard]?.at ?? null,
           original: originals[shard] ?? null,
           isCountedTwice: responses[shard]?.countedTwice ?? false,
+          scores: responses[shard]?.hits.map(({ score }) => score) ?? [],
         })),
         asked,
         began,
@@ -108,11 +113,14 @@ export const library: typeof timeline = {
   },
 };
 
-export const libraryOnBudget: typeof library = {
+const variantOf = (id: string, extras: Partial<Library>): typeof library => ({
   ...library,
-  id: "library-on-budget",
+  id,
   figure(search, world) {
     const picture = library.figure!(search, world) as Illustration<Library>;
-    return { ...picture, facts: { ...picture.facts, hasBudget: true } };
+    return { ...picture, facts: { ...picture.facts, ...extras } };
   },
-};
+});
+
+export const basicLibrary = variantOf("basic-library", { isBasic: true });
+export const libraryOnBudget = variantOf("library-on-budget", { hasBudget: true });

@@ -19,10 +19,10 @@ const COLUMNS = 20;
 /** The largest fan-out on the curve. */
 const MAX_FAN_OUT = 100;
 
-const summaryOf = ({ times, slow, extra, hasCurve, isPartial }: Readers): string =>
+const summaryOf = ({ times, stall, slow, extra, isPartial }: Readers): string =>
   times.length === 0
     ? "No search has finished yet"
-    : `${isPartial ? "So far: " : hasCurve ? "This run: " : ""}${slow}% of ${times.length} searches are slow${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
+    : `${isPartial ? "So far: " : ""}${times.filter((time) => time > stall).length} of ${times.length} searches are slow (${slow}%)${extra === null ? "" : `\nExtra queries: ${extra}%`}`;
 
 /** Draws 1 − (1 − p)ⁿ from the origin, with a dot at this run's fan-out. */
 function Curve({

@@ -46,8 +46,9 @@ function Picture({ width, height }: PictureProps<null>) {
   };
   const buttons = [
     ...CHOICES.map((choice) => ({ label: choice.label, onPress: () => setJoined(choice.lines) })),
-    { label: "New lines", onPress: next },
+    ...(start ? [{ label: "New lines", onPress: next }] : []),
   ];
+  const slot = width / buttons.length;
   return (
     <>
       <Room width={width} height={height} />
@@ -69,6 +70,13 @@ function Picture({ width, height }: PictureProps<null>) {
         size={5 * size}
       />
       <Text x={0.09 * width} y={middle + 3.3 * size} text="root" size={size} />
+      {!start && (
+        <At x={0.29 * width} y={middle - size}>
+          <Envelope size={3.2 * size} hue={shardHue(2)} />
+          <Emblem name="cat-face" size={1.9 * size} />
+          <Text y={-2.1 * size} text="Alice’s query" hue={shardHue(2)} size={size} />
+        </At>
+      )}
       {lines.map((times, line) => (
         <At key={line} y={yOf(line)}>
           <rect
@@ -139,13 +147,8 @@ function Picture({ width, height }: PictureProps<null>) {
         </>
       )}
       {buttons.map(({ label, onPress }, i) => (
-        <At key={label} x={((i + 0.5) * width) / buttons.length} y={0.89 * height}>
-          <Button
-            label={label}
-            onPress={onPress}
-            width={width / buttons.length - 10}
-            height={0.13 * height}
-          >
+        <At key={label} x={(i + 0.5) * slot} y={0.89 * height}>
+          <Button label={label} onPress={onPress} width={slot - 10} height={0.13 * height}>
             <Text text={label} size={size} />
           </Button>
         </At>

@@ -15,7 +15,7 @@ interface Props {
 
 /** Draws the hedge that a leaf got for its neighbor's shard, if any, and what came of it. */
 export function Hedge({ facts, index, ends, isWide, isHidden }: Props) {
-  const { leaves, waits, hedged } = facts;
+  const { leaves, waits, hedged, ended } = facts;
   const { nodeOf, isForChild, isChallenge = false } = useEnvironment();
   const isDown = nodeOf(leaves[index]!.id)?.status === "crashed";
   const wait = waits.at(index - 1);
@@ -33,11 +33,17 @@ export function Hedge({ facts, index, ends, isWide, isHidden }: Props) {
     : outcome;
   // A hedge whose response counted points back to the root, like any other response.
   const [from, to] = hasWon || isCountedTwice ? ([ends[1], ends[0]] as const) : ends;
+  // In a partial result, only the missing shards keep their labels.
+  const isAside =
+    answered !== null &&
+    !isCountedTwice &&
+    ended !== null &&
+    waits.some((one) => one.answered === null);
   const [x, y] = along(...ends, isWide ? 0.66 : 0.7);
   return (
     <g pointerEvents="none">
       <Arrow from={from} to={to} hue={shardHue(shard)} width={3.5} gap={isWide ? 5 : 0} />
-      {(!isForChild || hasWon) && (
+      {!isAside && (!isForChild || hasWon) && (
         <Chip
           x={x}
           y={y}

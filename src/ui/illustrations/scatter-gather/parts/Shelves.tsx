@@ -22,18 +22,14 @@ interface Props {
   readonly area: Readonly<Record<"x" | "y" | "width" | "height", number>>;
 }
 
-const STATUSES = {
-  down: { text: "down", forChild: "gone", hue: "bad" },
-  slow: { text: "slow", forChild: "nap", hue: "bad" },
-  spare: { text: "spare", forChild: "help", hue: "warning" },
-} as const;
+const SPINES = [0.8, 0.6, 0.75];
 
 /** Draws the leaves small enough for a pair of runs, with an arrow for each response that the root used. */
 export function Shelves({ facts: { leaves, waits, began, hedged }, desk, area }: Props) {
   const { nodeOf, isForChild } = useEnvironment();
   const lot = area.width / leaves.length;
-  const [half, header] = [lot / 2 - 2, lot > 40 ? 18 : 3];
-  const shelf = (area.height - header) / 2;
+  const [half, shelf] = [0.34 * lot, (area.height - 3) / 2];
+  const spine = (2 * half - 8) / SPINES.length;
   return leaves.map(({ id, shards, isSlow }, i) => {
     const x = area.x + (i + 0.5) * lot;
     const [own, spare] = [waits[i], waits.at(i - 1)];
@@ -47,7 +43,6 @@ export function Shelves({ facts: { leaves, waits, began, hedged }, desk, area }:
     const hasResponded =
       own !== undefined && own.answered !== null && own.answered === own.original;
     const ends = { from: [x, area.y - 2], to: [desk[0] + 14 * (i - 1.5), desk[1] + 2] } as const;
-    const status = isDown ? STATUSES.down : isLate ? STATUSES.slow : isAsked && STATUSES.spare;
     return (
       <g key={id}>
         {hasHelped || hasResponded ? (
@@ -74,43 +69,50 @@ export function Shelves({ facts: { leaves, waits, began, hedged }, desk, area }:
               strokeWidth={1.5}
               style={{ fill: SCENERY.wood, stroke: EDGE }}
             />
-            {lot > 40 && <Text y={9} text={id} size={13} />}
             {shards.map((shard, row) => {
-              const isLit = row > 0 && isAsked;
+              const isLit = row > 0 && isAsked && !isDown;
               return (
-                <At key={row} y={header + (row + 0.5) * shelf - 1.5}>
+                <At key={row} x={3 - half} y={(row + 1) * shelf}>
                   <Explained
                     as={isLit && "Lit shelf: a spare copy that the root asked for"}
                     forChild={isLit && "Yellow shelf: a friend checks it too"}
                   >
                     <rect
-                      x={3 - half}
-                      y={1.5 - shelf / 2}
+                      y={3 - shelf}
                       width={2 * half - 6}
                       height={shelf - 3}
-                      rx={2}
-                      strokeWidth={isLit ? 3 : 0}
+                      strokeWidth={isLit ? 2.5 : 0}
                       style={{
-                        fill: isLit ? SCENERY.sun : tint(shardHue(shard), row ? 0.15 : 0.4),
-                        stroke: color(shardHue(shard)),
+                        fill: isLit ? SCENERY.sun : SCENERY.paper,
+                        stroke: color("warning"),
                       }}
                     />
-                    <Text text={String(shard)} size={13} />
+                    {SPINES.map((tall, k) => (
+                      <rect
+                        key={k}
+                        x={1.5 + k * spine}
+                        y={-tall * (shelf - 1)}
+                        width={spine - 1}
+                        height={tall * (shelf - 1)}
+                        rx={1}
+                        style={{
+                          fill: row && !isLit ? tint(shardHue(shard), 0.3) : color(shardHue(shard)),
+                        }}
+                      />
+                    ))}
                   </Explained>
                 </At>
               );
             })}
           </At>
-          {isSlow && !isDown && <Emblem name="zzz" x={half - 6} y={-8} size={22} />}
-          {isDown && <Mark kind="cross" y={-7} size={16} />}
-          {status && (
-            <Text
-              y={area.height + 10}
-              text={isForChild ? status.forChild : status.text}
-              hue={status.hue}
-              size={13}
-            />
-          )}
+          {isLate && !isDown && <Emblem name="zzz" x={half - 4} y={-2} size={26} />}
+          {isDown && <Mark kind="cross" y={area.height / 2} size={1.4 * half} />}
+          <Text
+            y={area.height + 11}
+            text={lot > 40 || isForChild ? id : String(i + 1)}
+            hue={isDown || isLate ? "bad" : undefined}
+            size={13}
+          />
         </At>
       </g>
     );

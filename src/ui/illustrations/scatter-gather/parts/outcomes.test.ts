@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import { scenario } from "../../../../lessons/scatter-gather/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
 import type { Library } from "../../../../protocols/scatter-gather/library.ts";
-import { outcomeOf, overrunOf, reliefOf, setbackOf } from "./outcomes.ts";
+import { outcomeOf, overrunOf, reliefOf, remarkOf, setbackOf } from "./outcomes.ts";
 
 const SETUP =
   "set slow 0%; set workload off; latency all 100ms; latency root-s3 150ms; latency root-s4 300ms";
@@ -67,4 +67,12 @@ test.each([
   );
   const { facts } = figureOf(run, "library-on-budget") as Illustration<Library>;
   expect(overrunOf(facts)?.remark).toBe(remark);
+});
+
+test.each([
+  [STALL, "Ooh, look! Cats!"],
+  ["at 0.9s crash s3; ", "Outage? Where?"],
+])("after “%s” and two winning hedges, Alice says “%s”", (fault, remark) => {
+  const { facts, statuses } = search(350, 2000, fault);
+  expect(remarkOf(facts, statuses)).toBe(remark);
 });

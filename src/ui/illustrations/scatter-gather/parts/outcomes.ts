@@ -1,4 +1,4 @@
-/** What came of a search's hedges. */
+/** What came of a search's hedges, and how Alice takes her results. */
 import type { Library, Wait } from "../../../../protocols/scatter-gather/library.ts";
 import { LATE, LONG_WAIT, wasHedged } from "./props.tsx";
 
@@ -10,7 +10,7 @@ export function outcomeOf(
 ) {
   if (isCountedTwice) return ["twice", "bad"] as const;
   if (answered !== null && answered !== original) return ["won", "good"] as const;
-  if (isLost) return ["stuck", "bad"] as const;
+  if (isLost) return ["failed", "bad"] as const;
   if (answered !== null) return ["wasted", "warning"] as const;
   // The final challenge drops no messages, so a hedge that is still out at the reply missed the deadline.
   return isChallenge && ended !== null
@@ -48,4 +48,23 @@ export function reliefOf({ waited, searched, waits }: Library) {
   return (waited ?? 0) > LONG_WAIT && searched === waits.length
     ? ({ mood: "happy", remark: "Every cat!\nWorth the wait." } as const)
     : null;
+}
+
+/** Returns what the client says once her search has ended. */
+export function remarkOf(
+  { hedged, waited, isAnswered, hits, waits, searched }: Library,
+  statuses: readonly string[],
+): string | null {
+  if (waited === null) return null;
+  if (!isAnswered || hits.length === 0) return "I’m getting a dog.";
+  if (new Set(hits.map(({ shard, score }) => `${shard} ${score}`)).size < hits.length)
+    return "I’m seeing double!";
+  if (searched < waits.length)
+    return hits.some(({ emblem }) => emblem === "lion")
+      ? "A lion? Well, it’s\ntechnically a cat."
+      : "What am I missing?";
+  if (waited > LONG_WAIT)
+    return hedged === null ? "What took so long?" : "They were kittens\nwhen I asked!";
+  const rescues = waits.filter(({ answered, original }) => answered !== original).length;
+  return rescues > 1 && statuses.includes("crashed") ? "Outage? Where?" : "Ooh, look! Cats!";
 }

@@ -59,6 +59,8 @@ interface BookcaseProps {
   readonly leaf: Shelf;
   /** Whether its response to this search was late. */
   readonly wasSlow: boolean;
+  /** Whether its lower shelf shows its spare copy, rather than more of its own shard. */
+  readonly hasSpare: boolean;
   /** Whether the root has asked for its spare copy. */
   readonly isSpareAsked: boolean;
   /** The label for its round trip, if that matters. */
@@ -75,6 +77,7 @@ const SPINES = [0.8, 0.66, 0.86, 0.72, 0.8, 0.62, 0.84, 0.7];
 export function Bookcase({
   leaf: { id, shards, isSlow },
   wasSlow,
+  hasSpare,
   isSpareAsked,
   trip,
   width,
@@ -105,7 +108,7 @@ export function Bookcase({
           strokeWidth={2}
           style={{ fill: SCENERY.wood, stroke: EDGE }}
         />
-        {shards.map((shard, row) => (
+        {(hasSpare ? shards : [shards[0]!, shards[0]!]).map((shard, row) => (
           <At key={row} x={left + 7} y={24 + (row + 1) * shelf - 3}>
             <rect
               x={-2}
@@ -120,7 +123,7 @@ export function Bookcase({
               }
             />
             {/* On a phone, the label would hide all but the edges of the books. */}
-            {isRoomy &&
+            {(isRoomy || (!hasSpare && row > 0)) &&
               SPINES.map((tall, i) => (
                 <rect
                   key={i}
@@ -131,18 +134,22 @@ export function Bookcase({
                   rx={1.5}
                   style={{
                     fill:
-                      row && !isSpareAsked ? tint(shardHue(shard), 0.4) : color(shardHue(shard)),
+                      row && hasSpare && !isSpareAsked
+                        ? tint(shardHue(shard), 0.4)
+                        : color(shardHue(shard)),
                   }}
                 />
               ))}
-            <Chip
-              x={width / 2 - 7}
-              y={isRoomy ? -20 : -14}
-              text={`${row && !isForChild ? "Spare" : "Shard"} ${shard}`}
-              size={13}
-              hue={shardHue(shard)}
-              look={isRoomy || (row && !isSpareAsked) ? "soft" : "solid"}
-            />
+            {(hasSpare || row === 0) && (
+              <Chip
+                x={width / 2 - 7}
+                y={isRoomy ? -20 : -14}
+                text={`${row && !isForChild ? "Spare" : "Shard"} ${shard}`}
+                size={13}
+                hue={shardHue(shard)}
+                look={isRoomy || (row && !isSpareAsked) ? "soft" : "solid"}
+              />
+            )}
           </At>
         ))}
       </At>
