@@ -114,8 +114,6 @@ const withGateways = (ids: readonly string[]) => ({
     "both services": "both desks",
     floods: "runs to",
     "No key check!": "No card check!",
-    "1234 isn’t listed": "Eve: fake!",
-    "Is 1234 listed?": "Is Eve’s real?",
     "90%": "most",
     "10%": "a few",
     "100%": "all",

@@ -12,6 +12,7 @@ import {
   Envelope,
   FAINT,
   hueOf,
+  Mark,
   Panel,
   Person,
   SCENERY,
@@ -33,41 +34,38 @@ function releasedAt({ arrivals, interval }: FirstRequests): number[] {
   return times;
 }
 
-/** Draws a bucket that holds either tokens or waiting requests. */
+/** Draws a bucket just after the burst, when it has either no tokens left or three waiting requests. */
 function Bucket({ isLeaky }: { readonly isLeaky: boolean }) {
   return (
     <>
       <At y={-2} scale={0.56}>
         <Pail />
       </At>
-      {[-10, 10, 0].map((x) => (
-        <At key={x} x={x} y={x === 0 ? -6 : 11}>
-          {isLeaky ? <Envelope size={17} hue={hueOf("alice")} /> : <Emblem name="coin" size={19} />}
-        </At>
-      ))}
+      {isLeaky &&
+        [-10, 10, 0].map((x) => (
+          <Envelope key={x} x={x} y={x === 0 ? -6 : 11} size={17} hue={hueOf("alice")} />
+        ))}
       {isLeaky && <path d="M0 27 l4 8 a4.5 4.5 0 1 1 -8 0 Z" style={{ fill: color("blue") }} />}
     </>
   );
 }
 
 function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
-  const [forwarded, released] = [forwardedAt(facts), releasedAt(facts)];
-  const rejected = facts.arrivals.length - forwarded.length;
+  const released = releasedAt(facts);
   const end = Math.max(TICKS.length, ...released);
   const step = Math.floor(end / (TICKS.length - 1));
   const xOf = (seconds: number): number => 104 + (seconds / end) * (width - 132);
-  const lastIn = Math.round(facts.arrivals.at(-1)?.at ?? 0);
   const lastOut = Math.round(released.at(-1) ?? 0);
   const rows = [
     {
       text: "Token bucket: a burst",
-      price: `${rejected} rejected with a 429`,
-      times: forwarded,
+      price: `The last one\n${facts.arrivals.at(-1)?.isForwarded ? "gets in" : "gets a 429"}`,
+      times: facts.arrivals.map(({ at }) => at),
       isLeaky: false,
     },
     {
       text: "Leaky bucket: a steady drip",
-      price: `Last: in at ${lastIn} s, out at ${lastOut} s`,
+      price: `The last one\nwaits until ${lastOut} s`,
       times: released,
       isLeaky: true,
     },
@@ -88,8 +86,14 @@ function Picture({ facts, width, height }: PictureProps<FirstRequests>) {
             <Text key={i} x={xOf(i * step)} y={130} text={`${i * step} s`} hue="gray" size={13} />
           ))}
           {times.map((at, i) => (
-            <At key={i} x={xOf(at)} y={isLeaky ? 103 : 103 - 22 * i}>
-              <Envelope size={28} hue={hueOf("alice")} />
+            <At key={i} x={xOf(at)} y={isLeaky ? 103 : 105 - 20 * i}>
+              <Envelope size={isLeaky ? 28 : 25} hue={hueOf("alice")} />
+              {!isLeaky &&
+                (facts.arrivals[i]?.isForwarded ? (
+                  <Emblem name="coin" x={24} size={19} />
+                ) : (
+                  <Mark kind="cross" x={24} size={17} />
+                ))}
             </At>
           ))}
           <Person

@@ -19,6 +19,7 @@ import {
 import { Cheer } from "../kit/Cheer.tsx";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { Entrance } from "./parts/Cast.tsx";
 
 /** All times are in seconds. */
 const LOG = [22, 37, 52];
@@ -41,6 +42,18 @@ function Picture({ width, height }: PictureProps<null>) {
       <Scenery width={width} height={height} rx={6} fill={SCENERY.wall} />
       <Cheer when={now === EARLIEST} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      {/* On a phone, Alice's bubble needs this corner. */}
+      {width > 400 && (
+        <At x={58} y={66}>
+          <Entrance
+            gate={{ id: "g1", forwarded: LOG.length + (isFull ? 0 : 1), isShut: isFull, left: {} }}
+            width={92}
+            height={116}
+            isHidden={false}
+            isUndecided={false}
+          />
+        </At>
+      )}
       <Panel x={xOf(now - WINDOW)} y={134} width={xOf(WINDOW) - xOf(0)} height={106} hue={hue} />
       <Text
         x={xOf(now - WINDOW / 2)}
@@ -58,7 +71,13 @@ function Picture({ width, height }: PictureProps<null>) {
       <Arrow from={[10, 252]} to={[width - 8, 252]} />
       <At x={xOf(now)}>
         <Person id="alice" y={94} size={74} mood={now === EARLIEST ? "happy" : "worried"} />
-        <Bubble x={-34} y={84} side="left" text={isFull ? "429. And now?" : welcome} hue={hue} />
+        <Bubble
+          x={-34}
+          y={84}
+          side="left"
+          text={isFull ? "429! Can I\ncome in yet?" : welcome}
+          hue={hue}
+        />
         <Text y={280} text={`Now: ${now} s`} />
       </At>
       <Thumb dial={dial} at={(at) => [xOf(at), 252]} isBare />

@@ -93,7 +93,12 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         ))}
         <Text x={-56} y={28} text={`${isWon ? "b = " : ""}${SIZE} saved`} size={13} />
-        <Text x={100} y={28} text={`${isWon ? "r · t = " : ""}${WAITS} earned`} size={13} />
+        <Text
+          x={100}
+          y={28}
+          text={isWon ? `r · t = ${WAITS} earned` : `${waits} of ${WAITS} earned`}
+          size={13}
+        />
       </At>
       {moves.map(({ label, next }, i) => (
         <At key={i} x={width / 2 + (isOver ? 0 : 150 * (i - 0.5))} y={272}>

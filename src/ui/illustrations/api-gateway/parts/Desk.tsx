@@ -7,7 +7,6 @@ import {
   color,
   Emblem,
   Envelope,
-  Explained,
   hueOf,
   Mark,
   Text,
@@ -15,6 +14,7 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { KeyCheck, ValidKeys } from "./KeyCheck.tsx";
 import { Buckets, Meters, Windows } from "./Limiters.tsx";
 
 type Props = PictureProps<Theater>;
@@ -26,52 +26,21 @@ const PATHS = [
 const PER_ROW = 20;
 const MOST_DOTS = 3 * PER_ROW;
 
-/** Draws the list of valid keys and the routing table, with the latest request's entries marked. */
-function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) {
+/** Draws the routing table, with the latest request's entry marked. The lab lists the valid keys too. */
+function Lists({ facts: { keys, visits, isLab }, width, height }: Props) {
   const { isForChild } = useEnvironment();
   const client = "eve" in visits ? "eve" : "alice";
   const visit = visits[client];
   const isRouted = visit?.status !== "silence" && visit?.forwardedAt !== undefined;
-  // The key is crossed out when the gateway refuses it, before the response reaches Eve.
-  const isRefused = visit?.status === "401" || (visit?.status === "waiting" && gates[0]!.isShut);
   const size = width > 500 ? 17 : 13;
   const yOf = (row: number): number => height * (0.15 + 0.235 * row);
-  // The keys don't matter until Eve arrives.
-  const hasKeys = isLab || client === "eve" || !keys;
-  // A phone shows only the list that the step is about.
-  const hasPaths = isLab || !hasKeys || width > 500;
-  const keysX = (hasPaths ? 0.2 : 0.5) * width;
-  const hasRequest = !hasKeys && width > 500 && !isForChild;
-  const tableX = (hasKeys || hasRequest ? 0.68 : 0.5) * width;
+  const hasRequest = !isLab && width > 500 && !isForChild;
+  const tableX = (isLab || hasRequest ? 0.68 : 0.5) * width;
   return (
     <>
-      {hasKeys && (
-        <Text
-          x={keysX}
-          y={yOf(0)}
-          text={keys ? "Valid keys" : "No key check!"}
-          size={size}
-          hue={keys ? undefined : "bad"}
-        />
-      )}
-      {!keys && <Emblem name="unlocked" x={keysX} y={yOf(2)} size={0.5 * height} />}
-      {hasKeys &&
-        Object.entries(keys ?? {}).map(([owner, key], i) => (
-          <At key={owner} x={keysX} y={yOf(i + 1)}>
-            <Explained as="API key: a client’s password, sent with every request">
-              <Emblem name="key" x={-4 * size} size={1.3 * size} />
-            </Explained>
-            <Text x={-3 * size} anchor="start" text={`${owner}: ${key}`} size={size} />
-          </At>
-        ))}
-      {keys && client === "eve" && visit && (
-        <At x={keysX} y={yOf(3)}>
-          <Chip
-            text={isRefused ? `${visit.apiKey} isn’t listed` : `Is ${visit.apiKey} listed?`}
-            look="solid"
-            hue={isRefused ? "blue" : "gray"}
-            size={size}
-          />
+      {isLab && (
+        <At x={0.2 * width}>
+          <ValidKeys keys={keys} height={height} size={size} />
         </At>
       )}
       {hasRequest && (
@@ -100,31 +69,30 @@ function Lists({ facts: { keys, visits, gates, isLab }, width, height }: Props) 
           width={4}
         />
       )}
-      {hasPaths && <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />}
-      {hasPaths &&
-        PATHS.map(({ path, emblem }, i) => {
-          const isTaken = isRouted && visit?.path === path;
-          const hue = !isTaken ? "gray" : client === "eve" ? "bad" : "good";
-          const look = isTaken ? "solid" : "soft";
-          return (
-            <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
-              {isForChild ? (
-                <Emblem name={emblem} x={-2.6 * size} size={1.8 * size} />
-              ) : (
-                <Chip
-                  x={-1.5 * size}
-                  anchor="end"
-                  text={`“/${path}”`}
-                  hue={hue}
-                  look={look}
-                  size={size}
-                />
-              )}
-              <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
-              <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
-            </At>
-          );
-        })}
+      <Text x={tableX} y={yOf(0)} text="Where each path goes" size={size} />
+      {PATHS.map(({ path, emblem }, i) => {
+        const isTaken = isRouted && visit?.path === path;
+        const hue = !isTaken ? "gray" : client === "eve" ? "bad" : "good";
+        const look = isTaken ? "solid" : "soft";
+        return (
+          <At key={path} x={tableX} y={yOf(1.2 + 1.3 * i)}>
+            {isForChild ? (
+              <Emblem name={emblem} x={-2.6 * size} size={1.8 * size} />
+            ) : (
+              <Chip
+                x={-1.5 * size}
+                anchor="end"
+                text={`“/${path}”`}
+                hue={hue}
+                look={look}
+                size={size}
+              />
+            )}
+            <Arrow from={[-size, 0]} to={[size, 0]} hue={hue} />
+            <Chip x={1.5 * size} anchor="start" text={path} hue={hue} look={look} size={size} />
+          </At>
+        );
+      })}
     </>
   );
 }
@@ -209,7 +177,8 @@ export function Desk(props: Props) {
   if (canary !== null) return <Versions {...props} />;
   if (limiter === null && !isLab && bursts.some(({ client }) => client === "bot"))
     return <Unlimited {...props} />;
-  if (limiter === null || isAboutKeys) return <Lists {...props} />;
+  if (limiter === null || isAboutKeys)
+    return !isLab && (eve !== undefined || !keys) ? <KeyCheck {...props} /> : <Lists {...props} />;
   if (limiter === "bucket") return <Buckets {...props} />;
   return isLab ? <Meters {...props} /> : <Windows {...props} />;
 }

@@ -9,6 +9,7 @@ import {
   Explained,
   FAINT,
   hueOf,
+  Mark,
   Panel,
   SCENERY,
   SURFACE,
@@ -18,8 +19,10 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { busiestIn, countsShown, OWNERS } from "./counts.ts";
 import { Pail } from "./Pail.tsx";
 import { Spent } from "./Spent.tsx";
+import { Trickle } from "./Trickle.tsx";
 
 /** In the final challenge, Films can handle a burst of this many requests. */
 const SAFE_BURST = 100;
@@ -27,9 +30,10 @@ const SAFE_BURST = 100;
 type Props = PictureProps<Theater>;
 
 const SECOND = 1e6;
-const OWNERS = ["alice", "bot"];
 /** The most tokens that are drawn one by one. */
 const FEW = 3;
+/** The distance between the crosses that stand for a run of rejected requests. */
+const CROSS_PITCH = 19;
 
 /** Draws each key's bucket, which refills as time passes. If only one key is in use, its spending replaces the other bucket. */
 export function Buckets({
@@ -41,24 +45,25 @@ export function Buckets({
   const isWide = width > 500;
   const users = new Set(bursts.map(({ client }) => client));
   if (users.size === 0 && "alice" in visits && !isLab) users.add("alice");
-  const { you, isForChild } = useEnvironment();
+  const { you, isForChild, isChallenge } = useEnvironment();
   const hasOneUser = users.size === 1 && gates.length === 1 && you === null;
-  return OWNERS.map((owner, i) => {
+  const Spending = limit > FEW && !isChallenge ? Trickle : Spent;
+  return countsShown(gates, bursts).map(({ gate, client: owner, name }, i) => {
     const column = hasOneUser ? 0 : i;
     if (hasOneUser && !users.has(owner))
       return (
-        <At key={owner} x={0.51 * width}>
-          <Spent count={gates[0]!.forwarded} limit={limit} width={0.46 * width} height={height} />
+        <At key={name} x={0.51 * width}>
+          <Spending count={gate.forwarded} limit={limit} width={0.46 * width} height={height} />
         </At>
       );
-    const stored = gates[0]!.left[owner];
+    const stored = gate.left[owner];
     const level = Math.min(limit, (stored ?? 0) + (limit * Math.max(0, time - at)) / (60 * SECOND));
     const tokens = stored === undefined ? 0 : Math.floor(level);
     const surface = 41 - (67 * tokens) / limit;
     const size = isWide ? 18 : 13;
     return (
       <At
-        key={owner}
+        key={name}
         x={width * (isWide ? 0.5 * column + 0.13 : 0.48 * column + 0.125)}
         y={height / 2 + 4}
       >
@@ -84,7 +89,7 @@ export function Buckets({
         <At x={0.46 * height}>
           <Text
             y={(gates.length > 1 && !isWide ? -0.33 : -0.26) * height}
-            text={gates.length > 1 ? `${owner} at${isWide ? " " : "\n"}g1` : owner}
+            text={gates.length > 1 ? `${owner} at${isWide ? " " : "\n"}${gate.id}` : owner}
             anchor="start"
             size={size}
           />
@@ -175,12 +180,8 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
     left + (right - left) * Math.max(0, Math.min(1, (t - from) / (to - from)));
   const start = isFixed ? 60 * Math.floor(now / 60) : now - 60;
   const end = isFixed ? start + 60 : now;
-  const busiest =
-    bursts.length === 0 || bursts.some(({ client }) => client === "bot") ? "bot" : "alice";
-  const rows =
-    gates.length > 1
-      ? gates.map((gate) => ({ gate, client: busiest, name: gate.id }))
-      : OWNERS.map((client) => ({ gate: gates[0]!, client, name: client }));
+  const busiest = busiestIn(bursts);
+  const rows = countsShown(gates, bursts);
   const [top, axis] = [24, height - 22];
   const ticks = isZoomed
     ? [59, 60, 61, 62]
@@ -192,6 +193,12 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const total = flood.reduce((sum, { count }) => sum + count, 0);
   const isOver = total > limit && deciding === null && (isZoomed || to === 4);
   const isHarmless = isChallenge && total <= SAFE_BURST;
+  const floodEnd = xOf(Math.max(0, ...flood.map(({ last }) => last)) / SECOND);
+  // The crosses start after the flood's label, and they follow the clock while the full log rejects Bot.
+  const isLockedOut = isSliding && !isChallenge && gates.length === 1 && gates[0]!.isShut;
+  const crosses = isLockedOut
+    ? Math.max(0, Math.floor((xOf(now) - floodEnd - 44) / CROSS_PITCH))
+    : 0;
   const isDetailed = width > 500 && !isForChild;
   const windowAt = (t: number): string =>
     `${isDetailed && isZoomed ? `${t === 0 ? "End" : "Start"} of window` : "Window"} ${t / 60 + 1}`;
@@ -260,15 +267,22 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
           size={width > 500 ? 17 : 13}
         />
       )}
-      {isOver && busiest === "bot" && width > 500 && (
+      {Array.from({ length: crosses }, (_, i) => (
+        <At key={i} x={floodEnd + 52 + CROSS_PITCH * i} y={top + 0.75 * (axis - top)}>
+          <Explained as="Cross: Bot tried again and got a 429">
+            <Mark kind="cross" size={16} />
+          </Explained>
+        </At>
+      ))}
+      {isOver && busiest === "bot" && (width > 500 || floodEnd < right - 70) && (
         <Chip
           x={right - 10}
           y={(top + axis) / 2}
           anchor="end"
-          text={`bot got ${total} in,\nwith a limit of ${limit}`}
+          text={width > 500 ? `bot got ${total} in,\nwith a limit of ${limit}` : `Total:\n${total}`}
           hue={isHarmless ? "gray" : "bad"}
           look={isHarmless ? "soft" : "solid"}
-          size={17}
+          size={width > 500 ? 17 : 13}
         />
       )}
       {rows.map(({ gate, client, name }, row) => {
