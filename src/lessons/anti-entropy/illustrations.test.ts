@@ -112,3 +112,19 @@ test.each([100, 700])("with %d rows per leaf, the crates are as full as the truc
   ).facts;
   expect(sent!.missed.filter(Boolean)).toHaveLength(Math.round((leaves * sent!.rows) / total));
 });
+
+test("the shop remembers the timestamp that a repair replaced", () => {
+  expect(shopAt("5-tombstone.txt", 3.7).replacedAt).toBe(0);
+  expect(shopAt("5-forgotten.txt", 3.7).replacedAt).toBeNull();
+});
+
+test("the trees count a leaf each time that it's sent, and keep Bob's answer", () => {
+  const script = [
+    "set workload off; set replicas 2; set repair hourly; latency all 100ms",
+    "at 0.9s cut n1-n2; at 1s client c1 write m Oslo; at 1.5s heal; at 2s fire n1 repair",
+    "at 3.9s cut n1-n2; at 4s client c1 write n Kiel; at 4.5s heal; at 5s fire n1 repair",
+    "at 7s client c2 read n",
+  ].join("; ");
+  const { facts } = figureOf(play(scenario, script, 8), "both-trees") as Illustration<Trees>;
+  expect(facts).toMatchObject({ shipped: 4, lookup: { row: 13, city: "Kiel" } });
+});

@@ -49,7 +49,9 @@ interface Story {
   readonly cargo: Version | null;
   /** Why the latest version to be copied replaced the one that was there. */
   readonly reason: string | null;
-  /** The replica that received that version. */
+  /** The timestamp of the version that it replaced, if there was one. */
+  readonly replacedAt: Micros | null;
+  /** The replica that received the copied version. */
   readonly receiver: NodeId | null;
   /** When n2 last crashed, and when it came back. */
   readonly outage: readonly [from: Micros, until: Micros | null] | null;
@@ -108,6 +110,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
       shippedTo: null,
       cargo: null,
       reason: null,
+      replacedAt: null,
       receiver: null,
       outage: null,
       race: null,
@@ -139,10 +142,12 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
           if (row.key !== "f" && node === "n2") return { ...state, refilled: state.refilled + 1 };
           if (row.key !== "f" || !PAIR.includes(node)) return state;
           const { race, before } = state;
+          const loser = before[PAIR.indexOf(node)];
           return {
             ...state,
             receiver: node,
-            reason: reasonFor(row, before[PAIR.indexOf(node)], settings),
+            reason: reasonFor(row, loser, settings),
+            replacedAt: loser?.at ?? null,
             race: race && row.value === null ? { ...race, spread: race.spread ?? time } : race,
           };
         },
@@ -168,7 +173,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
     },
     read: () => [],
     figure(
-      { wanted, shippedTo, cargo, reason, receiver, outage, race, refilled, forgot },
+      { wanted, shippedTo, cargo, reason, replacedAt, receiver, outage, race, refilled, forgot },
       world,
     ): Illustration<Shop> {
       const copies = copiesIn(world)
@@ -186,6 +191,7 @@ const shopMetric = (id: string, extra?: "grace" | "checksums" | "delivery") =>
           shippedTo,
           cargo,
           reason,
+          replacedAt,
           receiver,
           outage,
           race,
@@ -272,10 +278,6 @@ const remedies = ["Hinted handoff", "Read repair", "Anti-entropy"].map((title, s
 
 export const shops = [
   ...remedies,
-  fixedPicture("lineup", {
-    name: "anti-entropy/lineup",
-    title: "Puzzle: find the wrong address in four tries",
-  }),
   fixedPicture("depth", {
     name: "anti-entropy/depth",
     title: "The cost of finding one differing leaf",

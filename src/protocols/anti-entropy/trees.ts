@@ -32,6 +32,10 @@ interface Search {
   readonly sent: readonly number[];
   /** The rows that a replica has replaced since that repair began. */
   readonly fixed: readonly number[];
+  /** How many rows the repairs have sent, counting a row each time that it travels. */
+  readonly shipped: number;
+  /** The latest row that a client read, and the address that it got, which is null if the replica had none. */
+  readonly lookup: { readonly row: number; readonly city: string | null } | null;
 }
 
 export interface Trees extends Forest, Search {
@@ -60,7 +64,7 @@ function forestIn(world: World): Forest {
 
 const isSmall = ({ settings }: World): boolean => !shapeOf(settings).large;
 
-const NO_SEARCH: Search = { checks: [], sent: [], fixed: [] };
+const NO_SEARCH: Search = { checks: [], sent: [], fixed: [], shipped: 0, lookup: null };
 
 const treesMetric = (id: string, view: Trees["view"], title: string) =>
   defineMetric<Search>({
@@ -71,6 +75,7 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
       log: {
         // The view of both trees has no search to restart, so it keeps the rows of every repair.
         written: (search) => (view === "both" ? search : NO_SEARCH),
+        shipped: (search, { rows }) => ({ ...search, shipped: search.shipped + rows }),
         stored: (search, { key }) => ({
           ...search,
           fixed: [...new Set([...search.fixed, LETTERS.indexOf(key)])],
@@ -89,6 +94,11 @@ const treesMetric = (id: string, view: Trees["view"], title: string) =>
           isSmall(world) ? { ...search, sent: [...new Set([...search.sent, ...leaves])] } : search,
       },
       deliver: {
+        ClientReply(search, { reads, value }) {
+          const row = LETTERS.findIndex((key) => key === reads);
+          const city = typeof value === "string" ? value : null;
+          return row < 0 ? search : { ...search, lookup: { row, city } };
+        },
         Hashes: (search) => ({
           ...search,
           checks: search.checks.map((check) => ({ ...check, hasArrived: true })),
@@ -118,14 +128,21 @@ const hashing = figureMetric("hashing", (world): Illustration<Forest> | null =>
     : null,
 );
 
-export interface Outage {
+export interface Roster {
   readonly names: readonly string[];
 }
 
-const outage = figureMetric("outage", (): Illustration<Outage> => ({
+const outage = figureMetric("outage", (): Illustration<Roster> => ({
   type: "illustration",
   name: "anti-entropy/outage",
   title: "Puzzle: which lost updates are cheap to find?",
+  facts: { names: CUSTOMERS },
+}));
+
+const lineup = figureMetric("lineup", (): Illustration<Roster> => ({
+  type: "illustration",
+  name: "anti-entropy/lineup",
+  title: "Puzzle: find the wrong address in four tries",
   facts: { names: CUSTOMERS },
 }));
 
@@ -196,5 +213,6 @@ export const trees = [
   treesMetric("my-tree", "mine", "Your tree, and what n2 has sent"),
   hashing,
   outage,
+  lineup,
   shipment,
 ];

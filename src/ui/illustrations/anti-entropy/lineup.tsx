@@ -1,15 +1,17 @@
 /** A game of finding one wrong row by hashing groups of rows. The wrong row always hides in the larger group. */
 import { useState } from "react";
+import type { Roster } from "../../../protocols/anti-entropy/trees.ts";
 import {
   At,
   Chip,
   color,
   ExampleTag,
+  Head,
   Panel,
-  Person,
   SCENERY,
   Scenery,
   Text,
+  tint,
   type Drawing,
   type Hue,
   type PictureProps,
@@ -22,38 +24,49 @@ import { LOOKS } from "./parts/Customer.tsx";
 
 const BUDGET = 4;
 
+/** One comparison: the rows from `from` up to `to`, and A's and B's hashes of them. */
+interface Try {
+  readonly from: number;
+  readonly to: number;
+  readonly hashes: readonly [string, string];
+}
+
 interface Search {
   /** The first suspect, the first one after the hashed group, and the row after the last suspect. */
   readonly from: number;
   readonly cut: number;
   readonly to: number;
-  /** A's hash and B's, for each group so far. */
-  readonly pairs: readonly (readonly [string, string])[];
+  readonly tries: readonly Try[];
 }
 
-const START: Search = { from: 0, cut: 3, to: LOOKS.length, pairs: [] };
+const START: Search = { from: 0, cut: 3, to: LOOKS.length, tries: [] };
 
 /** Makes up a three-digit hash for a group of rows, which depends on whether one of them is wrong. */
 const hashOf = (from: number, to: number, isWrong: boolean): string =>
   (0x100 + ((from * 911 + to * 2473 + (isWrong ? 1709 : 0)) % 0xf00)).toString(16);
 
-function compare({ from, cut, to, pairs }: Search): Search {
+function compare({ from, cut, to, tries }: Search): Search {
   // Even splits alternate between the two sides, which leads to Fay.
-  const isMatch = cut - from === to - cut ? pairs.length % 2 === 1 : cut - from < to - cut;
+  const isMatch = cut - from === to - cut ? tries.length % 2 === 1 : cut - from < to - cut;
   const first = isMatch ? cut : from;
-  const pair = [hashOf(from, cut, false), hashOf(from, cut, !isMatch)] as const;
-  return { from: first, cut: first + 1, to: isMatch ? to : cut, pairs: [...pairs, pair] };
+  const hashes = [hashOf(from, cut, false), hashOf(from, cut, !isMatch)] as const;
+  return {
+    from: first,
+    cut: first + 1,
+    to: isMatch ? to : cut,
+    tries: [...tries, { from, to: cut, hashes }],
+  };
 }
 
-function reportOn({ from, to, pairs }: Search): { text: string; hue: Hue } {
+function reportOn({ from, to, tries }: Search): { text: string; hue: Hue } {
   if (to - from === 1)
     return { text: "It’s Fay! Halving the suspects\nalways works: 16, 8, 4, 2, 1.", hue: "good" };
-  if (pairs.length === BUDGET)
+  if (tries.length === BUDGET)
     return {
-      text: `Out of hashes, with ${to - from} suspects left.\nWhich split needs no luck?`,
+      text: `Out of tries, with ${to - from} suspects left.\nWhich split needs no luck?`,
       hue: "bad",
     };
-  const last = pairs.at(-1);
+  const last = tries.at(-1)?.hashes;
   if (last === undefined)
     return {
       text: `A and B disagree on one of these ${to - from} rows.\nDrag the dot to pick a group to check.`,
@@ -63,61 +76,124 @@ function reportOn({ from, to, pairs }: Search): { text: string; hue: Hue } {
     last[0] === last[1]
       ? "Same hash, so that group is fine."
       : "Different hash, so it’s in that group.";
-  return { text: `${news}\n${to - from} suspects`, hue: "gray" };
+  return { text: `${news}\n${to - from} suspects are left.`, hue: "gray" };
 }
 
-function Picture({ width, height }: PictureProps<null>) {
+interface BarProps {
+  readonly attempt: Try;
+  readonly xOf: (row: number) => number;
+  readonly height: number;
+  readonly isWide: boolean;
+}
+
+/** Draws a comparison as a bar under the rows that it covered. Its label goes beside it if the bar is short. */
+function Bar({ attempt: { from, to, hashes }, xOf, height, isWide }: BarProps) {
+  const [left, right] = [xOf(from), xOf(to)];
+  const [word, hue] =
+    hashes[0] === hashes[1] ? (["Same", "good"] as const) : (["Different", "bad"] as const);
+  const place =
+    right - left > (isWide ? 230 : 75)
+      ? { x: (left + right) / 2 }
+      : from + to < LOOKS.length
+        ? ({ x: right + 8, anchor: "start" } as const)
+        : ({ x: left - 8, anchor: "end" } as const);
+  return (
+    <>
+      <rect
+        x={left}
+        y={-height / 2}
+        width={right - left}
+        height={height}
+        rx={6}
+        strokeWidth={2}
+        style={{ fill: tint(hue, 0.3), stroke: color(hue) }}
+      />
+      <Text
+        {...place}
+        text={isWide ? `${word} (n1: ${hashes[0]}, n2: ${hashes[1]})` : word}
+        size={isWide ? 16 : 13}
+      />
+    </>
+  );
+}
+
+const WIDE = { font: 20, report: 52, top: 100, card: 84, track: 204, bars: 244, rise: 37 };
+const NARROW = { font: 14, report: 30, top: 56, card: 47, track: 171, bars: 197, rise: 22 };
+
+function Picture({ facts, width, height }: PictureProps<Roster>) {
   const [search, setSearch] = useState(START);
-  const { from, cut, to, pairs } = search;
-  const isOver = pairs.length === BUDGET;
-  const [font, pitch] = [width > 500 ? 20 : 14, (width - 48) / LOOKS.length];
-  const xOf = (row: number) => 24 + row * pitch;
+  const { from, cut, to, tries } = search;
+  const [isOver, isSolved, isWide] = [tries.length === BUDGET, to - from === 1, width > 500];
+  const { font, report, top, card, track, bars, rise } = isWide ? WIDE : NARROW;
+  const pitch = (width - 40) / LOOKS.length;
+  const xOf = (row: number) => 20 + row * pitch;
+  // A phone has room for the names only if the cards alternate between two lines.
+  const cardWidth = (isWide ? pitch : 2 * pitch) - 3;
   const action = isOver
-    ? "Start a new case"
+    ? "Start over"
     : `Compare a hash of ${cut - from} row${cut - from > 1 ? "s" : ""}`;
   const stops = Array.from({ length: to - from - 1 }, (_, i) => from + 1 + i);
   return (
     <>
       <Scenery width={width} height={height} rx={14} fill={SCENERY.wall} />
-      <ExampleTag x={width / 2} y={18} size={13} />
-      <Chip x={width / 2} y={0.18 * height} size={font} {...reportOn(search)} />
+      <ExampleTag x={isWide ? 44 : 36} y={height - 20} size={13} />
+      <Chip x={width / 2} y={report} size={font} {...reportOn(search)} />
+      {facts.names.map((name, i) => {
+        const isSuspect = i >= from && i < to;
+        const hue = !isSuspect
+          ? undefined
+          : isSolved
+            ? "bad"
+            : !isOver && i < cut
+              ? "blue"
+              : undefined;
+        return (
+          <At
+            key={name}
+            x={xOf(i + 0.5)}
+            y={top + (isWide ? 0 : (card + 3) * (i % 2))}
+            opacity={isSuspect ? 1 : 0.35}
+          >
+            <Panel x={-cardWidth / 2} y={0} width={cardWidth} height={card} hue={hue} />
+            <Head
+              look={LOOKS[i] ?? 0}
+              y={0.39 * card}
+              size={isWide ? 30 : 23}
+              mood={!isSuspect ? "happy" : isSolved ? "sad" : "neutral"}
+            />
+            <Text y={card - (isWide ? 17 : 9)} text={name} size={isWide ? 14 : 13} />
+          </At>
+        );
+      })}
+      {Array.from({ length: BUDGET }, (_, i) => tries[i]).map((attempt, i) => (
+        <At key={i} y={bars + rise * i}>
+          {attempt ? (
+            <Bar attempt={attempt} xOf={xOf} height={rise - 4} isWide={isWide} />
+          ) : (
+            <>
+              <rect
+                x={xOf(0)}
+                y={2 - rise / 2}
+                width={width - 40}
+                height={rise - 4}
+                rx={6}
+                style={{ fill: tint("gray", 0.1) }}
+              />
+              <Text x={width / 2} text={`Try ${i + 1}`} hue="gray" size={isWide ? 16 : 13} />
+            </>
+          )}
+        </At>
+      ))}
       {!isOver && (
         <path
-          d={`M${xOf(from)} ${0.63 * height} H${xOf(cut)}`}
+          d={`M${xOf(from)} ${track} H${xOf(cut)}`}
           strokeWidth={6}
           style={{ stroke: color("blue") }}
         />
       )}
-      {!isOver && (
-        <Panel
-          x={xOf(from)}
-          y={0.275 * height}
-          width={(cut - from) * pitch}
-          height={0.325 * height}
-          hue="blue"
-        />
-      )}
-      {LOOKS.map((look, i) => {
-        const isSuspect = i >= from && i < to;
-        return (
-          <At
-            key={i}
-            x={xOf(i + 0.5)}
-            y={height * (0.365 + 0.15 * (i % 2))}
-            opacity={isSuspect ? 1 : to - from === 1 && Math.abs(i - from) === 1 ? 0 : 0.2}
-            scale={isSuspect && to - from === 1 ? 1.8 : 1}
-          >
-            <Person
-              look={look}
-              size={1.08 * pitch}
-              mood={isSuspect && to - from > 1 ? "neutral" : "happy"}
-            />
-          </At>
-        );
-      })}
       {!isOver && stops.length > 1 && (
         <Thumb
-          at={(row) => [xOf(row), 0.63 * height]}
+          at={(row) => [xOf(row), track]}
           dial={createDial(
             "Rows to hash",
             stops,
@@ -126,32 +202,17 @@ function Picture({ width, height }: PictureProps<null>) {
           )}
         />
       )}
-      <At x={width / 2} y={0.765 * height}>
+      <At x={width / 2} y={height - (isWide ? 42 : 28)}>
         <Button
           label={action}
-          width={260}
+          width={isWide ? 260 : 220}
           height={44}
           onPress={() => setSearch(isOver ? START : compare(search))}
         >
-          <Text text={action} size={17} />
+          <Text text={action} size={isWide ? 17 : 15} />
         </Button>
       </At>
-      {Array.from({ length: BUDGET }, (_, i) => pairs[i]).map((pair, i) => (
-        <Chip
-          key={i}
-          x={width * (0.185 + 0.21 * i)}
-          y={0.915 * height}
-          width={0.19 * width}
-          size={0.93 * font}
-          {...(pair
-            ? ({
-                text: `n1: ${pair[0]}\nn2: ${pair[1]}`,
-                hue: pair[0] === pair[1] ? "good" : "bad",
-              } as const)
-            : ({ text: `Try ${i + 1}\nA = B?`, look: "open" } as const))}
-        />
-      ))}
-      <Cheer when={to - from === 1} />
+      <Cheer when={isSolved} />
     </>
   );
 }
@@ -164,4 +225,4 @@ export default {
   describe: () =>
     "An example with 16 rows, one of which differs. Hashing half of the suspects each time finds it in four tries.",
   Picture,
-} satisfies Drawing<null>;
+} satisfies Drawing<Roster>;

@@ -1,6 +1,6 @@
 /** A puzzle in which the learner picks four lost updates, to make the repair as cheap or as costly as possible. */
 import { useState } from "react";
-import type { Outage } from "../../../protocols/anti-entropy/trees.ts";
+import type { Roster } from "../../../protocols/anti-entropy/trees.ts";
 import {
   At,
   Chip,
@@ -41,7 +41,7 @@ const ROUNDS = [
 const WIDE = { first: 104, last: 306, card: [41, 82], size: 19, branch: 4 } as const;
 const NARROW = { first: 84, last: 222, card: [43, 38], size: 14, branch: 2.5 } as const;
 
-function Picture({ facts: { names }, width, height }: PictureProps<Outage>) {
+function Picture({ facts: { names }, width, height }: PictureProps<Roster>) {
   const [{ round, picks }, setGame] = useState({ round: 0, picks: [] as readonly number[] });
   const isWide = width > 500;
   const { first, last, card, size, branch } = isWide ? WIDE : NARROW;
@@ -172,4 +172,4 @@ export default {
   describe: ({ facts: { names } }) =>
     `An example tree with two rows per leaf, in this order: ${names.join(", ")}. Pick four rows that differ, and see how many hashes a repair compares.`,
   Picture,
-} satisfies Drawing<Outage>;
+} satisfies Drawing<Roster>;

@@ -75,7 +75,21 @@ function Row({
       {note && (
         <At x={width / 2}>
           {step === 0 && (
-            <Emblem name={isFixing ? "memo" : "wastebasket"} y={-10} size={2.1 * font} />
+            <>
+              {/* One note crosses to n2, and the others fall into the trash. */}
+              <At
+                x={isFixing ? 0.22 * width * (progress - 0.5) : 0.11 * width * (progress - 1)}
+                y={
+                  isFixing
+                    ? -10
+                    : -10 - font * (0.7 * progress + 0.3 * Math.sin(Math.PI * progress))
+                }
+                rotate={isFixing ? 0 : 25 * progress}
+              >
+                <Emblem name="memo" size={(isFixing ? 2.1 : 2.1 - 0.7 * progress) * font} />
+              </At>
+              {!isFixing && <Emblem name="wastebasket" y={-6} size={1.8 * font} />}
+            </>
           )}
           {step === 1 &&
             (isFixing ? (

@@ -88,7 +88,7 @@ function Shelves({ facts, width, height }: PictureProps<Shipment>) {
   });
 }
 
-/** Draws one crate that the learner can stretch along a slot. Each doubling of its rows adds the same length. */
+/** Draws one crate that the learner can stretch along a slot. Its scale is linear, like that of the slider below. */
 function Crate({ facts, width, height }: PictureProps<Shipment>) {
   const dial = useEnvironment().dialFor("set table");
   if (!dial) return null;
@@ -96,7 +96,7 @@ function Crate({ facts, width, height }: PictureProps<Shipment>) {
   const [left, half, size] = width > 500 ? [0.04 * width, 14, 15] : [0.04 * width, 9, 13];
   const shortest = 8.6 * size;
   const lengthOf = (rows: number) =>
-    shortest + ((0.9 * width - shortest) * Math.log(rows / least)) / Math.log(most / least);
+    shortest + ((0.9 * width - shortest) * (rows - least)) / (most - least);
   return (
     <At x={left} y={0.475 * height}>
       <g strokeWidth={1.5} style={{ stroke: EDGE }}>
@@ -201,7 +201,7 @@ function Limits({ facts: { hashes, sent }, width, height }: PictureProps<Shipmen
         strokeDasharray="6 6"
         style={{ stroke: EDGE }}
       />
-      <Chip x={left + length} y={0.635 * height} text="limit" size={13} />
+      <Chip x={left + length} y={0.635 * height} text={`${100 * MAX_SHARE}% limit`} size={13} />
       <Chip
         x={0.96 * width}
         y={0.93 * height}
@@ -253,7 +253,7 @@ function Picture(props: PictureProps<Shipment>) {
       />
       <Chip
         hue={!sent ? "gray" : !isToy ? "orange" : sent.rows / total < MAX_SHARE ? "good" : "bad"}
-        x={0.54 * width}
+        x={0.56 * width}
         y={0.69 * height}
         size={1.7 * size}
         text={sent ? `Sent: ${percent(sent.rows / total)}` : "Sent: ?"}

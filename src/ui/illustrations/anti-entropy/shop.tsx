@@ -23,7 +23,7 @@ import { Grace } from "./parts/Grace.tsx";
 import { choicesFor, DropZone, Merge } from "./parts/Merge.tsx";
 import { formatTime, Record } from "./parts/Record.tsx";
 import { Repairs } from "./parts/Repairs.tsx";
-import { GARBLED, isBeyondRepair, Street } from "./parts/Street.tsx";
+import { GARBLED, isBeyondRepair, Shipping, Street } from "./parts/Street.tsx";
 import { Trash } from "./parts/Trash.tsx";
 
 /** Each replica, and the client that uses it. */
@@ -80,9 +80,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // A zombie gets in because its receiver forgot the delete, so the picture says how that happened.
   const forgot = copied === null ? undefined : facts.forgot[SIDES[receiver][0]];
   const excuse = forgot && `${facts.receiver} ${EXCUSES[isForChild ? "child" : forgot]}.`;
+  const copiedAt = facts.copies[receiver]?.at ?? 0;
+  // The losing row is gone by now, so its timestamp appears in the explanation.
+  const contest =
+    !isForChild &&
+    facts.replacedAt !== null &&
+    copiedAt > facts.replacedAt &&
+    `${isWide ? "The newer one wins:\n" : ""}${formatTime(copiedAt)} beats${isWide ? " " : "\n"}${formatTime(facts.replacedAt)}.`;
   const above = y - (isWide ? 52 : 44);
-  // In a narrow picture, the grace period's panel reaches up to the awning.
-  const isCrowded = facts.isTimed && !isWide;
   // A lost message is shown only for as long as its cause lasts, and Fay's row travels with its timestamp.
   const shown = messages
     .filter(({ fate, from, to }) =>
@@ -110,21 +115,25 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         d={`M0 ${floor} V14 q0 -14 14 -14 H${width - 14} q14 0 14 14 V${floor} Z`}
         style={{ fill: SCENERY.wall }}
       />
-      {!facts.isTimed && deciding === null && <Hills width={width} ground={ground} scale={scale} />}
+      {deciding === null && <Hills width={width} ground={ground} scale={scale} />}
       <Storefront width={width} floor={floor} scale={scale} hasShelf={isWide && !reason} />
       <path
         d={`M0 ${ground} H${width} V${height - 14} q0 14 -14 14 H14 q-14 0 -14 -14 Z`}
-        style={{ fill: facts.isTimed ? SCENERY.grass : SCENERY.stone }}
+        style={{ fill: SCENERY.stone }}
       />
       {facts.isTimed ? (
-        <Grace
-          race={facts.race}
-          outage={facts.outage}
-          time={time}
-          left={0.2 * width}
-          right={0.8 * width}
-          y={ground - (isWide ? 52 : 50)}
-        />
+        <>
+          <Grace
+            hasAddress={facts.copies.some((copy) => copy?.value)}
+            race={facts.race}
+            outage={facts.outage}
+            time={time}
+            left={0.2 * width}
+            right={0.8 * width}
+            y={ground - (isWide ? 58 : 54)}
+          />
+          {!plan && <Shipping facts={facts} width={width} ground={ground} scale={scale} />}
+        </>
       ) : (
         <g>
           <path
@@ -186,7 +195,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               from={[x, ground - person - 6]}
               to={[x, floor]}
               messages={shown.filter(({ fate }) => fate === "flying")}
-              hasLabel={isWide}
+              hasLabel={
+                isWide || shown.some(({ label, to }) => to === client && label.startsWith("ask "))
+              }
             />
           </g>
         );
@@ -194,10 +205,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       <Link a="n1" b="n2" from={[inner, y]} to={[width - inner, y]} messages={shown} />
       {plan && actionOn({ type: "node", id: "n2" }) && (
         <Chip
-          {...(isCrowded
-            ? { x: width / 2, y: height - 18 }
+          {...(facts.isTimed
+            ? { x: width / 2, y: height - (isWide ? 32 : 18) }
             : { x: width - 8, y: floor + 18, anchor: "end" })}
-          text={`n2 restarts with: ${plan[2] ? "a wiped disk" : "its old disk"}`}
+          text={`After a crash: ${plan[2] ? "wipe" : "keep"} n2’s disk`}
           hue="blue"
           size={isWide ? 16 : 13}
         />
@@ -241,7 +252,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         <Chip
           x={mirror(width / 2 + (forgot && isWide ? 32 : 0), receiver)}
           y={y + (isWide ? 56 : 44)}
-          text={excuse ?? reason}
+          text={excuse ?? (contest || reason)}
           hue="blue"
           size={isWide ? 16 : 13}
           max={width - 2 * inner - (isWide ? 90 : 14)}

@@ -18,6 +18,7 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Bill, Lookup } from "./parts/Bill.tsx";
 import { Customer } from "./parts/Customer.tsx";
 import { Plate, UNSEEN, type Fork } from "./parts/Plate.tsx";
 
@@ -26,11 +27,15 @@ type Props = PictureProps<Trees>;
 const LEAF_LEVEL = 3;
 const FAYS_LEAF = 2;
 
+const isWiped = ({ rows }: Trees): boolean => rows.every(({ cities }) => cities[1] === "–");
+
 function forkAt(props: Props, level: number, index: number): Fork {
   const { view, levels, checks } = props.facts;
   const both = levels[level]![index]!;
   const compare = ([a, b]: readonly string[]) => (a === b ? "good" : "bad");
   if (view === "one") return { hashes: [both[0]], verdict: null, isSkipped: false };
+  if (view === "both" && isWiped(props.facts))
+    return { hashes: [both[0], "none"], verdict: "bad", isSkipped: false };
   if (view === "both") return { hashes: both, verdict: compare(both), isSkipped: false };
   const check = checks.find((one) => one.level === level && one.index === index);
   const isKnown = view === "mine" ? check?.from === "n2" : check?.hasArrived;
@@ -115,7 +120,7 @@ function reworded(message: Traveler): Traveler {
 
 function Picture(props: Props) {
   const { facts, width, height, messages } = props;
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const isWide = width > 500;
   const isAlone = facts.view === "one";
   const [first, last] = isWide ? [isAlone ? 50 : 108, 334] : [isAlone ? 36 : 82, 244];
@@ -213,7 +218,27 @@ function Picture(props: Props) {
           )}
         </At>
       ))}
-      {facts.view === "both" && (
+      {isChallenge && (
+        <>
+          <At x={width / 2} y={first + (isWide ? 72 : 53)}>
+            <Bill rows={facts.shipped} isWide={isWide} />
+          </At>
+          <At x={width - (isWide ? 62 : 34)} y={isWide ? 122 : 96}>
+            <Lookup facts={facts} isWide={isWide} />
+          </At>
+        </>
+      )}
+      {isWiped(facts) && (
+        <Chip
+          x={width - edge - 4}
+          y={wire + 28}
+          anchor="end"
+          text="n2 is empty"
+          hue="bad"
+          size={13}
+        />
+      )}
+      {facts.view === "both" && !isChallenge && (
         <Text
           x={width / 2}
           y={first + (isWide ? 76 : 52)}

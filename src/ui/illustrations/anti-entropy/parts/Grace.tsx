@@ -2,8 +2,10 @@
 import type { Race, Shop } from "../../../../protocols/anti-entropy/shop.ts";
 import {
   At,
+  Chip,
   color,
   EDGE,
+  Emblem,
   Explained,
   Mark,
   Panel,
@@ -19,14 +21,16 @@ const PIN_SPACING = 22;
 interface GraceProps {
   readonly race: Race | null;
   readonly outage: Shop["outage"];
+  /** Whether a replica has an address for Fay, which a late repair could spread. */
+  readonly hasAddress: boolean;
   readonly time: number;
   readonly left: number;
   readonly right: number;
   readonly y: number;
 }
 
-export function Grace({ race, outage, time, left, right, y }: GraceProps) {
-  const { isForChild, isPlanning } = useEnvironment();
+export function Grace({ race, outage, hasAddress, time, left, right, y }: GraceProps) {
+  const { isForChild } = useEnvironment();
   const isWide = right - left > 300;
   const size = isWide ? 16 : 13;
   const middle = (left + right) / 2;
@@ -37,7 +41,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   const half = { y: y - 13, width: middle - left, height: 26 };
   const purge = race ? race.deleted + race.grace : Infinity;
   const isSafe = race !== null && race.spread !== null;
-  const isLate = (at: number) => at >= purge && !isSafe;
+  const isLate = (at: number) => at >= purge && !isSafe && hasAddress;
   const pins: number[] = [];
   for (const at of race?.repairs ?? []) {
     const last = pins.at(-1);
@@ -46,7 +50,7 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
   }
   return (
     <g>
-      <Panel x={left - 8} y={y - 72} width={right - left + 16} height={124} />
+      <Panel x={left - 8} y={y - 72} width={right - left + 16} height={128} />
       <rect x={left} {...half} style={{ fill: tint("good", 0.35) }} />
       <rect x={middle} {...half} style={{ fill: tint(isSafe ? "gray" : "bad", 0.25) }} />
       <Text x={(left + middle) / 2} y={y} text="grace period" size={size} />
@@ -58,24 +62,20 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
       />
       <path d={`M${middle} ${y - 20} v40`} strokeWidth={3} style={{ stroke: EDGE }} />
       {race && (
-        <Explained as="Now: the current time" forChild="Pointer: how far the timer has run">
-          <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
-        </Explained>
-      )}
-      {race && !isForChild && (
         <>
-          <Text
-            x={left}
+          <path d={`M${xOf(time)} ${y + 13} l7 11 h-14 Z`} style={{ fill: color("blue") }} />
+          <Chip
+            x={Math.max(left + 2.4 * size, Math.min(right - 2.4 * size, xOf(time)))}
             y={y + 36}
-            anchor="start"
-            text={`deleted ${formatTime(race.deleted)}`}
-            size={size}
-          />
-          <Text
-            x={middle}
-            y={y + 36}
-            anchor={isWide ? "middle" : "start"}
-            text={`expires ${formatTime(purge)}`}
+            text={
+              time >= purge
+                ? "Time’s up"
+                : isForChild
+                  ? "Tick, tock"
+                  : `${formatTime(purge - time)} left`
+            }
+            hue="blue"
+            look="solid"
             size={size}
           />
         </>
@@ -88,8 +88,16 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
             strokeLinecap="butt"
             style={{ stroke: color("gray") }}
           />
+          {isWide && (
+            <Emblem
+              name={isForChild ? "zzz" : "beach-with-umbrella"}
+              x={left + 14}
+              y={y - 42}
+              size={29}
+            />
+          )}
           <Text
-            x={left}
+            x={left + (isWide ? 32 : 0)}
             y={y - 36}
             anchor="start"
             text={isForChild ? "n2 naps" : outage[1] === null ? "n2 is down" : "n2 was down"}
@@ -98,14 +106,12 @@ export function Grace({ race, outage, time, left, right, y }: GraceProps) {
           />
         </>
       )}
-      {!isPlanning && (
-        <Text
-          x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
-          y={y - 58}
-          text={race?.repairs.length ? "repair" : race ? "no repair yet" : "nothing deleted yet"}
-          hue="gray"
-        />
-      )}
+      <Text
+        x={race?.repairs.length ? xOf(race.repairs[0]!) : middle}
+        y={y - 58}
+        text={race?.repairs.length ? "repair" : race ? "no repair yet" : "nothing deleted yet"}
+        hue="gray"
+      />
       {pins.map((at) => (
         <At key={at} x={xOf(at)} y={y - 34}>
           <path

@@ -117,10 +117,14 @@ export function Record({ copy, isHidden, isZombie = false, forgot, width, height
             <Explained as="Checksum: saved at the write, and recomputed now">
               <Chip
                 y={isBig ? 8 : 2}
-                text={`saved: ${checksums[0]}\nnow: ${checksums[1]}`}
+                text={
+                  isBig
+                    ? `saved hash: ${checksums[0]}\nhash now: ${checksums[1]}`
+                    : `saved: ${checksums[0]}\nnow: ${checksums[1]}`
+                }
                 hue={isCaught ? "bad" : "good"}
                 look={isCaught ? "solid" : "soft"}
-                size={isBig ? 20 : 13}
+                size={isBig ? 16 : 13}
               />
             </Explained>
           ) : (

@@ -92,6 +92,29 @@ function Van() {
   );
 }
 
+/** Draws the van on its own, for when the grace period's panel hides the houses. */
+export function Shipping({ facts: { shippedTo, wanted }, width, ground, scale }: StreetProps) {
+  const isWrong = shippedTo !== null && shippedTo !== wanted;
+  return (
+    <At x={(isWrong ? 0.35 : 0.76) * width} y={ground + 48 * scale}>
+      <At scale={0.85 * scale}>
+        <Van />
+      </At>
+      {isWrong && (
+        <Chip
+          x={44 * scale}
+          y={-20 * scale}
+          anchor="start"
+          text={`Shipped to ${shippedTo}`}
+          hue="bad"
+          look="solid"
+          size={scale < 1 ? 13 : 16}
+        />
+      )}
+    </At>
+  );
+}
+
 interface StreetProps {
   readonly facts: Shop;
   readonly width: number;
