@@ -58,7 +58,7 @@ export function Lookup({ facts, isWide }: { readonly facts: Trees; readonly isWi
       {lookup && row ? (
         <Chip
           y={size / 2 + 25}
-          text={`${row.name}:\n${lookup.city ?? "no row"}`}
+          text={`${row.name} is\n${lookup.city ? `in ${lookup.city}` : "gone"}`}
           hue={isRight ? "good" : "bad"}
           look="solid"
           size={isWide ? 15 : 13}
