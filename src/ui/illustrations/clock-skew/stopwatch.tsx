@@ -4,17 +4,19 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   EDGE,
   hueOf,
   SCENERY,
   Scenery,
+  SURFACE,
   Text,
   tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Face } from "./parts/Face.tsx";
+import { Face, TURN } from "./parts/Face.tsx";
 import { readingOf, readout } from "./parts/Shop.tsx";
 
 const CLOCKS = [
@@ -66,6 +68,16 @@ function Picture({ facts, width, height, time }: PictureProps<Stopwatch>) {
                 from={start}
                 hue={span < 0 ? "bad" : "good"}
               />
+              {facts.map((write, row) => (
+                <g key={row} transform={`rotate(${(360 * write[kind]) / TURN})`}>
+                  <circle
+                    cy={-radius}
+                    r={0.5 * size}
+                    strokeWidth={2.5}
+                    style={{ fill: color(hueOf(write.value)), stroke: SURFACE }}
+                  />
+                </g>
+              ))}
             </At>
             <Bubble
               y={0.16 * height}
@@ -81,6 +93,7 @@ function Picture({ facts, width, height, time }: PictureProps<Stopwatch>) {
                 text={`${write.value} at ${readout(write[kind])}`}
                 hue={hueOf(write.value)}
                 size={size}
+                look="solid"
                 width={8 * size}
               />
             ))}

@@ -3,201 +3,27 @@ import type { Street } from "../../../protocols/hybrid-logical-clocks/street.ts"
 import {
   Arrow,
   At,
-  Bubble,
   Chip,
   Clickable,
   Handle,
   hueOf,
   Link,
-  Person,
   SCENERY,
   Scenery,
-  Speech,
   Text,
   useEnvironment,
   type Drawing,
-  type PictureProps,
-  type Point,
 } from "../kit/index.ts";
-import { Counter, Drift, Stamps, Times, Undecided } from "./parts/Boards.tsx";
+import { Counter, Stamps, Times, Undecided } from "./parts/Boards.tsx";
 import { Errands } from "./parts/Errands.tsx";
-import { fixerIn, isFireSale, isGone, isTypo, typoReadBy } from "./parts/reactions.ts";
-import {
-  clockReachOf,
-  heightOf,
-  readingOf,
-  readout,
-  Shop,
-  SHOP,
-  stacked,
-  Trash,
-} from "./parts/Shop.tsx";
+import { OFFSETS, placesOf, TOP, type Props } from "./parts/places.ts";
+import { Race } from "./parts/Race.tsx";
+import { fixerIn, isFireSale, isTypo, memoryToShow } from "./parts/reactions.ts";
+import { clockReachOf, readingOf, readout, Shop, stacked, Trash } from "./parts/Shop.tsx";
 import { Shopper } from "./parts/Shopper.tsx";
+import { Sidewalk } from "./parts/Sidewalk.tsx";
+import { Strip } from "./parts/Strip.tsx";
 import { useStoryTime } from "./parts/use-story-time.ts";
-
-type Props = PictureProps<Street>;
-
-const BOARDS = { stamps: Stamps, drift: Drift, counter: Counter, times: Times };
-const TOP = 9;
-/** How wrong an exercise can make a clock, in simulated µs. */
-const OFFSETS = Array.from({ length: 61 }, (_, i) => (i - 30) * 100_000);
-
-function placesOf({ facts, width, height }: Props) {
-  const isStrip = height < 250;
-  const isSmall = isStrip || width < 500;
-  const measures = isSmall ? SHOP.small : SHOP.large;
-  const [half, margin] = [measures.width / 2, isSmall ? 6 : 16];
-  const ground = TOP + heightOf(measures);
-  // The chart of drift involves no clients, so it takes their place.
-  const hasSidewalk = !isStrip && facts.topic !== "drift";
-  const curb = hasSidewalk ? height - (isSmall ? 80 : 112) : ground + 12;
-  const xs = [margin + half, width - margin - half];
-  return { isStrip, isSmall, measures, half, xs, curb, ground, hasSidewalk };
-}
-
-interface ClientProps extends Props {
-  readonly id: string;
-  readonly at: Point;
-  readonly size: number;
-  /** Whether a shop threw away the price that this client wanted. */
-  readonly isLost: boolean;
-}
-
-/** Draws a client. Only one who is alone takes clicks, because the other exercises are about the shops. */
-function Client({ id, at, size, isLost, ...props }: ClientProps) {
-  const { facts, deciding } = props;
-  const { nodeOf, isForChild } = useEnvironment();
-  const isAlarmed = isFireSale(props) || (!isForChild && typoReadBy(id, props) !== null);
-  // The canvas's mood would give away a loss that the client can't see yet.
-  const isUnsure =
-    Boolean(nodeOf(id)?.waitingSince) ||
-    facts.shops.some(({ discarded }) => discarded?.lostBy === id);
-  const mood = isLost ? "sad" : isAlarmed ? "worried" : isUnsure ? "neutral" : undefined;
-  const person = <Person id={id} size={size} mood={deciding === null ? mood : "neutral"} />;
-  return (
-    <At x={at[0]} y={at[1]}>
-      {facts.clients.length > 1 ? (
-        person
-      ) : (
-        <Clickable
-          subject={{ type: "node", id }}
-          x={-size / 2}
-          y={-size / 2}
-          width={size}
-          height={size}
-        >
-          {person}
-        </Clickable>
-      )}
-      <Chip y={size / 2 + 3} text={id} size={13} />
-    </At>
-  );
-}
-
-/** Draws the clients on the sidewalk, with their links to the shops. */
-function Sidewalk(props: Props) {
-  const { facts, width, deciding } = props;
-  const { isSmall, xs, curb, ground } = placesOf(props);
-  const size = isSmall ? 46 : 74;
-  const y = curb - size / 2 - 16;
-  const { nodeOf, isForChild } = useEnvironment();
-  const roundTimes = useStoryTime();
-  const isAlone = facts.clients.length === 1;
-  return facts.clients.map((id, i) => {
-    const x = width / 2 + (isAlone ? 0 : (2 * i - 1) * (isSmall ? 44 : 64));
-    const doomed = nodeOf(id)?.waitingSince
-      ? null
-      : facts.shops.find(({ discarded }) => discarded?.lostBy === id)?.discarded;
-    const isMisled = doomed ? isGone(doomed.value, id, props) : false;
-    const typo = isForChild ? null : typoReadBy(id, props);
-    const bubble = { x, y: y - size / 2 - 2, size: isSmall ? 13 : 14, max: 100 };
-    const canSpeak = deciding === null && (!isSmall || isAlone);
-    const complaint = isForChild
-      ? isSmall
-        ? "Oh no!"
-        : "But Fox\nsaid okay!"
-      : isSmall
-        ? "It’s gone!"
-        : isFireSale(props)
-          ? "“Saved,” but my\nfix is gone!"
-          : "But it said\n“Saved”!";
-    const ending = isMisled
-      ? ({ text: complaint, hue: "bad" } as const)
-      : fixerIn(props) === id && !nodeOf(id)?.waitingSince
-        ? ({ text: isForChild ? "Hooray!" : "Typo fixed!", hue: "good" } as const)
-        : null;
-    const isActive =
-      (isAlone ||
-        !facts.shops.some(({ discarded }) => discarded) ||
-        facts.writes.at(-1)?.client === id ||
-        Boolean(nodeOf(id)?.waitingSince)) &&
-      props.messages.some(({ from, to }) => from === id || to === id);
-    // A client's bubble already says what a reply said.
-    const messages = props.messages
-      .filter(({ to, from }) => deciding === null || [to, from].includes(deciding))
-      .filter(({ fate }) => !canSpeak || fate !== "arrived")
-      // A resent request would cover the copy that waits at a paused shop.
-      .filter(
-        (one, at, all) =>
-          one.fate !== "flying" ||
-          !all
-            .slice(0, at)
-            .some(
-              ({ label, to, fate }) => label === one.label && to === one.to && fate === "flying",
-            ),
-      )
-      .map((one) => ({ ...one, label: roundTimes(one.label) }));
-    return (
-      <g key={id}>
-        {facts.shops.map((shop, side) => {
-          const outward = 2 * side - 1;
-          return (
-            (isAlone || side === i) && (
-              <Link
-                key={shop.id}
-                a={id}
-                b={shop.id}
-                from={[x + (outward * size) / 2, y + size / 3]}
-                to={[xs[side]! + outward * (isSmall ? 0 : 10), ground + 6]}
-                messages={messages.map((one) =>
-                  isSmall ? { ...one, label: one.label.replace("Write ", "") } : one,
-                )}
-              />
-            )
-          );
-        })}
-        <Client {...props} id={id} at={[x, y]} size={size} isLost={isMisled} />
-        {isAlone && facts.carried && (
-          <Chip
-            x={x + (isSmall ? 26 : 42)}
-            y={y + size / 2 + (isSmall ? 3 : 0)}
-            anchor="start"
-            text={`${facts.carried.isSent ? "sent" : isSmall ? "has" : "has seen"} ${roundTimes(facts.carried.stamp)}`}
-            size={isSmall ? 13 : 16}
-            hue="blue"
-            look="solid"
-          />
-        )}
-        {ending && deciding === null && (
-          <Bubble
-            {...bubble}
-            {...ending}
-            size={isSmall ? 13 : 16}
-            max={140}
-            shift={isSmall && !isAlone ? 28 * (1 - 2 * i) : 0}
-          />
-        )}
-        {canSpeak &&
-          !ending &&
-          (typo ? (
-            <Bubble {...bubble} text={`Only ${typo}?!`} hue="warning" />
-          ) : (
-            isActive && !doomed && <Speech id={id} {...bubble} />
-          ))}
-      </g>
-    );
-  });
-}
 
 /** Measures the difference between the two shops' clocks. */
 function Skew(props: Props) {
@@ -228,7 +54,12 @@ function Wire(props: Props) {
   const roundTimes = useStoryTime();
   const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
   const [left, right, y] = [xs[0]! + half + 4, xs[1]! - half - 4, isSmall ? 88 : 128];
+  // A price that has arrived stops mattering once the story moves on to the next write or to its happy ending.
+  const hasMovedOn =
+    fixerIn(props) !== null ||
+    messages.some(({ label, fate }) => fate === "flying" && label.startsWith("Write"));
   const shown = messages
+    .filter(({ fate }) => !hasMovedOn || fate !== "arrived" || facts.topic === "counter")
     .filter(
       ({ label, fate, from }) =>
         label !== "Ack" || (facts.topic === "counter" && fate === "flying" && from === b),
@@ -294,7 +125,12 @@ function Wire(props: Props) {
 function Board({ height, ...props }: Props) {
   const { facts, width, time, messages, deciding } = props;
   const area = { facts: { ...facts, writes: facts.writes.slice(-2) }, width, height, time };
-  const Topic = deciding === null ? BOARDS[facts.topic] : Counter;
+  const Topic =
+    deciding !== null || facts.topic === "counter"
+      ? Counter
+      : facts.topic === "times"
+        ? Times
+        : Stamps;
   // Until a new write arrives, the last one's times would disagree with the shop's clock.
   const isDecided =
     deciding === null &&
@@ -341,91 +177,6 @@ function Winder(props: Props) {
   );
 }
 
-/** Lets the learner wind the first shop's clock forward, in a toy that has no room for the board of timestamps. */
-function SkewWinder(props: Props) {
-  const { xs, half, ground, measures } = placesOf(props);
-  return (
-    <Handle
-      setting="set skew"
-      at={(skew) => [
-        xs[0]! + (half - 16) * ((2 * skew) / OFFSETS.at(-1)! - 1),
-        ground - measures.sill / 2,
-      ]}
-    />
-  );
-}
-
-/** Fills the gap between the shops of a low picture. A narrow one has room only for the client who is affected. */
-function Strip(props: Props) {
-  const { facts, width, height, time, messages } = props;
-  const { xs, half, ground, measures } = placesOf(props);
-  const { isForChild } = useEnvironment();
-  const isWide = width >= 500;
-  const [a, b] = facts.shops.map(({ id }) => id) as [string, string];
-  const loser = facts.writes.find(
-    ({ value, client }) =>
-      !isTypo(value) &&
-      !messages.some(
-        (one) => one.fate === "flying" && one.value === value && one.label !== "Ack",
-      ) &&
-      isGone(value, client, props) &&
-      facts.shops.some(({ discarded }) => discarded?.value === value),
-  );
-  const clients = isWide
-    ? facts.clients
-    : [(loser ?? facts.writes.at(-1))?.client ?? facts.clients[0]!];
-  const aside = isWide ? 2 * half + 44 : width / 2;
-  const board = { width: width - 2 * aside - 70, height: height - 36 };
-  return (
-    <>
-      <Link
-        a={a}
-        b={b}
-        from={[xs[0]! + clockReachOf(measures) + 2, 16]}
-        to={[xs[1]! - clockReachOf(measures) - 2, 16]}
-        messages={messages.flatMap((one) =>
-          one.fate === "flying" && one.label !== "Ack" && one.value !== undefined
-            ? [{ ...one, label: one.value }]
-            : [],
-        )}
-      />
-      {clients.map((id, i) => {
-        const x = i === 0 ? aside : width - aside;
-        return (
-          <g key={id}>
-            <Client
-              {...props}
-              id={id}
-              isLost={loser?.client === id}
-              at={[x, ground - 34]}
-              size={56}
-            />
-            {loser?.client === id && (
-              <Bubble x={x} y={ground - 66} text={`${loser.value} lost!`} max={50} hue="bad" />
-            )}
-            {fixerIn(props) === id && (
-              <Bubble
-                x={x}
-                y={ground - 66}
-                text={isForChild ? "Yay!" : "Typo fixed!"}
-                max={50}
-                hue="good"
-              />
-            )}
-          </g>
-        );
-      })}
-      {!isWide && facts.shops[0]!.memory === null && <SkewWinder {...props} />}
-      {isWide && (
-        <At x={(width - board.width) / 2} y={31}>
-          <rect {...board} rx={10} style={{ fill: SCENERY.paper }} />
-          <Stamps facts={facts} time={time} {...board} />
-        </At>
-      )}
-    </>
-  );
-}
-
 /** Leaves the counters out of the shops' memories, because acknowledgments that aren't drawn advance them. */
 const withoutCounters = (facts: Street): Street => ({
   ...facts,
@@ -440,9 +191,11 @@ function Picture(given: Props) {
       : given;
   const { facts, width, height, time, deciding } = props;
   const roundTimes = useStoryTime();
-  const { isStrip, isSmall, measures, xs, curb, ground, hasSidewalk } = placesOf(props);
+  const { isStrip, isSmall, measures, xs, curb, ground } = placesOf(props);
   const isHidden = (id: string) => deciding !== null && deciding !== id;
+  if (facts.topic === "drift") return <Race {...props} />;
   if (height < ground) return <Stamps facts={facts} time={time} width={width} height={height} />;
+  const isHybrid = facts.shops.some(({ memory }) => memory !== null);
   const isFixed = deciding === null && fixerIn(props) !== null;
   // A student's scene is busy, so it gets a trash can only for a lost update or a beaten typo.
   const showsAllTrash = you !== null || isForChild || isFixed;
@@ -484,7 +237,11 @@ function Picture(given: Props) {
         <g key={shop.id}>
           <At x={xs[side]!} y={TOP}>
             <Shop
-              shop={isStrip ? { ...shop, memory: null } : shop}
+              shop={{
+                ...shop,
+                memory: isStrip ? null : memoryToShow(shop, facts),
+                setBack: facts.topic === "times" ? 0 : shop.setBack,
+              }}
               time={time}
               measures={measures}
               isHidden={isHidden(shop.id)}
@@ -496,7 +253,7 @@ function Picture(given: Props) {
               <Shopper inward={1 - 2 * side} isBargain={isBargain} />
             </At>
           )}
-          {hasSidewalk &&
+          {!isStrip &&
             shop.discarded &&
             (showsAllTrash || shop.discarded.lostBy !== null) &&
             deciding === null &&
@@ -512,10 +269,8 @@ function Picture(given: Props) {
       ) : (
         <>
           <Wire {...props} />
-          {hasSidewalk && <Sidewalk {...props} />}
-          {!isSmall && !isForChild && facts.topic !== "counter" && deciding === null && (
-            <Skew {...props} />
-          )}
+          <Sidewalk {...props} />
+          {!isSmall && !isForChild && !isHybrid && deciding === null && <Skew {...props} />}
           <Winder {...props} />
           {isSidewalkFree && <Errands xs={xs} ground={ground} curb={curb} width={width} />}
           <At y={curb}>
@@ -538,15 +293,17 @@ export default {
     [360, 115],
   ],
   describe: ({ facts, deciding, isForChild }) =>
-    facts.shops
-      .filter(({ id }) => deciding === null || deciding === id)
-      .flatMap(({ id, price, memory, discarded }) => [
-        price
-          ? `${id} has ${price.value}${isForChild ? "" : `, stamped ${price.stamp}`}.`
-          : `${id} is empty.`,
-        ...(memory === null || isForChild ? [] : [`It remembers ${memory}.`]),
-        ...(discarded?.lostBy ? [`It threw away the newer ${discarded.value}.`] : []),
-      ])
-      .join(" "),
+    facts.topic === "drift"
+      ? "Two clocks run a race. A’s ticks faster, so its lead keeps growing."
+      : facts.shops
+          .filter(({ id }) => deciding === null || deciding === id)
+          .flatMap(({ id, price, memory, discarded }) => [
+            price
+              ? `${id} has ${price.value}${isForChild ? "" : `, stamped ${price.stamp}`}.`
+              : `${id} is empty.`,
+            ...(memory === null || isForChild ? [] : [`It remembers ${memory}.`]),
+            ...(discarded?.lostBy ? [`It threw away the newer ${discarded.value}.`] : []),
+          ])
+          .join(" "),
   Picture,
 } satisfies Drawing<Street>;

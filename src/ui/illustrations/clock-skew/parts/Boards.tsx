@@ -26,8 +26,8 @@ interface BoardProps {
   readonly time: number;
 }
 
-/** The room that a number on the top axis needs, under its notch and to each side. */
-const NUMBER = { top: 5, depth: 24, reach: 19 };
+/** The room that a number on the axis needs to each side. */
+const NUMBER_REACH = 19;
 
 /** Links each write's true time to its timestamp. Where arrows cross, the later write has the earlier timestamp. */
 export function Stamps({ facts: { writes, shops }, width, height, time }: BoardProps) {
@@ -62,40 +62,37 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
   const notches = Array.from({ length: Math.min(span, 20) + 1 }, (_, i) => xOf(from + i));
   const labelOf = (write: (typeof writes)[number]) => below[ranked.indexOf(write)]!;
   const tipOf = (write: (typeof writes)[number]): [number, number] => [xOf(write.seconds), bottom];
-  /** Returns whether an arrow passes through the number under this point of the top axis. */
-  const isCrossed = (x: number) =>
-    writes.some((write) => {
-      const [dot, tip] = [xOf(write.at / 1e6), tipOf(write)];
-      const xAt = (depth: number) => dot + ((tip[0] - dot) * depth) / (tip[1] - top);
-      const [start, end] = [xAt(NUMBER.top), xAt(NUMBER.depth)];
-      return x > Math.min(start, end) - NUMBER.reach && x < Math.max(start, end) + NUMBER.reach;
-    });
   /** Returns whether a timestamp's label covers the number under this point of the bottom axis. */
   const isCovered = (x: number) =>
     writes.some((write) => {
       const letters = write.stamp.length + (writes.length > 1 && write.wins ? 5 : 0);
-      return Math.abs(x - labelOf(write)) < 0.3 * letters * size + NUMBER.reach + 4;
+      return Math.abs(x - labelOf(write)) < 0.3 * letters * size + NUMBER_REACH + 4;
     });
-  const isNumbered =
-    span <= (isNarrow ? 7 : 10) && bottom - top > (isNarrow ? 3 : 2) * NUMBER.depth;
+  const isNumbered = !isNarrow && span <= 10 && bottom - top > 48;
+  // A hybrid timestamp can be far from the true time even if its replica's wall clock is right.
+  const skewed = shops[0]!.memory === null && !isLab ? writes : [];
   return (
     <>
+      {skewed.map((write) => (
+        <path
+          key={`${write.at} ${write.value}`}
+          d={`M${xOf(write.at / 1e6)} ${top} V${bottom} H${xOf(write.seconds)} Z`}
+          style={{ fill: tint("orange", 0.25) }}
+        />
+      ))}
       {isNumbered &&
-        notches.flatMap((x, i) =>
-          // An arrow can hide a number on the top axis, so the bottom axis has numbers too.
-          [
-            ...(isCrossed(x) ? [] : [top + 14]),
-            ...(isNarrow || isCovered(x) ? [] : [bottom + size + drop]),
-          ].map((y) => (
-            <Text
-              key={`${i} ${y}`}
-              x={Math.min(x, width - NUMBER.reach)}
-              y={y}
-              text={roundTimes(`${from + i} s`)}
-              size={13}
-              hue="gray"
-            />
-          )),
+        notches.map(
+          (x, i) =>
+            !isCovered(x) && (
+              <Text
+                key={i}
+                x={Math.min(x, width - NUMBER_REACH)}
+                y={bottom + size + drop}
+                text={roundTimes(`${from + i} s`)}
+                size={13}
+                hue="gray"
+              />
+            ),
         )}
       {[top, bottom].map((y, i) => (
         <g key={i}>
@@ -157,62 +154,10 @@ export function Stamps({ facts: { writes, shops }, width, height, time }: BoardP
   );
 }
 
-/** The true time that the chart of drift covers, and the skew at its top, in seconds. */
-const DRIFT = { span: 30, most: 3 };
-
-/** Charts the skew between the two shops' clocks, which grows steadily from 0 if their rates differ. */
-export function Drift({ facts: { shops }, width, height, time }: BoardProps) {
-  const { nodeOf } = useEnvironment();
-  const [fast, steady] = shops.map(({ id }) => nodeOf(id)?.clock?.rate ?? 1e6) as [number, number];
-  const rate = Math.max(0, fast - steady) / 1e6;
-  const [left, right, size] = width < 500 ? [58, width - 50, 13] : [104, width - 64, 15];
-  const floor = height - size - 10;
-  const xOf = (seconds: number) => left + ((right - left) * seconds) / DRIFT.span;
-  const yOf = (seconds: number) =>
-    floor - (floor - 14) * Math.min(1, (rate * seconds) / DRIFT.most);
-  const now = Math.min(DRIFT.span, time / 1e6);
-  return (
-    <>
-      <path
-        d={`M${left} ${floor} L${xOf(now)} ${yOf(now)} V${floor} Z`}
-        strokeWidth={2}
-        style={{ fill: tint("orange", 0.25), stroke: color("orange") }}
-      />
-      <path
-        d={`M${left} 10 V${floor} H${right}`}
-        strokeWidth={2.5}
-        style={{ fill: "none", stroke: FAINT }}
-      />
-      <Text x={left - 10} y={floor / 2} anchor="end" text="skew" size={size} hue="orange" />
-      <Text
-        x={left + 24}
-        y={floor + size - 2}
-        anchor="end"
-        text="true time"
-        size={size}
-        hue="gray"
-      />
-      {[10, 20, 30].map((seconds) => (
-        <At key={seconds} x={xOf(seconds)}>
-          <Text y={floor + size - 2} text={`${seconds} s`} size={size} hue="gray" />
-          {seconds <= now && (
-            <Chip
-              y={yOf(seconds) + 4}
-              text={`+${Math.round(10 * rate * seconds) / 10} s`}
-              size={size}
-              hue="orange"
-              look="solid"
-            />
-          )}
-        </At>
-      ))}
-    </>
-  );
-}
-
 /** Shows the counter going up by one for each message in or out. A phone has room for only the latest five. */
 export function Counter({ facts, width, height }: BoardProps) {
   const isNarrow = width < 500;
+  const { isForChild } = useEnvironment();
   const slots = isNarrow ? 5 : 7;
   const ticks = facts.ticks.slice(-slots);
   const step = (width - 16) / slots;
@@ -225,18 +170,38 @@ export function Counter({ facts, width, height }: BoardProps) {
         size={isNarrow ? 13 : 15}
         hue="gray"
       />
-      {ticks.map(({ label, count, time }, i) => (
-        <At key={`${time} ${count}`} x={8 + (i + 0.5) * step} y={0.42 * height}>
-          {i > 0 && <Arrow from={[-step, 0]} to={[0, 0]} gap={isNarrow ? 22 : 31} width={2} />}
-          <Chip
-            text={`#${count}`}
-            size={isNarrow ? 14 : 22}
-            hue="blue"
-            look={i === ticks.length - 1 ? "solid" : "soft"}
-          />
-          <Text y={0.37 * height} text={label} size={isNarrow ? 13 : 14} />
-        </At>
-      ))}
+      {ticks.map(({ label, count, time }, i) => {
+        // The counts that end up on price tags stand out from the ones in between.
+        const price = /stamp|sends/.test(label)
+          ? facts.writes.find(({ stamp }) => stamp === `${time} #${count}`)
+          : undefined;
+        const isLatest = i === ticks.length - 1;
+        const hue = price ? hueOf(price.value) : isLatest ? "blue" : "gray";
+        const isMarked = price !== undefined || isLatest;
+        return (
+          <At key={`${time} ${count}`} x={8 + (i + 0.5) * step} y={0.42 * height}>
+            {i > 0 && <Arrow from={[-step, 0]} to={[0, 0]} gap={isNarrow ? 22 : 31} width={2} />}
+            <Chip
+              text={`#${count}`}
+              size={isNarrow ? 14 : isMarked ? 22 : 16}
+              hue={hue}
+              look={isMarked ? "solid" : "soft"}
+            />
+            <Text
+              y={0.37 * height}
+              text={
+                price && !isForChild
+                  ? label.includes("stamp")
+                    ? `stamp\non ${price.value}`
+                    : `sends\n${price.value}`
+                  : label
+              }
+              size={isNarrow ? 13 : 14}
+              hue={hue}
+            />
+          </At>
+        );
+      })}
     </>
   );
 }

@@ -1,7 +1,7 @@
 /** A clock's face, whose only hand goes around once in 12 seconds. */
 import { color, EDGE, SURFACE, tint, type Hue } from "../../kit/index.ts";
 
-const TURN = 12e6;
+export const TURN = 12e6;
 
 function pointAt(reading: number, radius: number): string {
   const angle = (2 * Math.PI * reading) / TURN;

@@ -1,5 +1,5 @@
 /** These functions decide when the clients find out about a typo or a lost price. */
-import type { Street } from "../../../../protocols/hybrid-logical-clocks/street.ts";
+import type { Shop, Street } from "../../../../protocols/hybrid-logical-clocks/street.ts";
 import type { PictureProps } from "../../kit/index.ts";
 
 type Props = PictureProps<Street>;
@@ -36,4 +36,19 @@ export function fixerIn({
 export function typoReadBy(client: string, { messages }: Props): string | null {
   const last = messages.findLast(({ from, to }) => from === client || to === client);
   return last?.fate === "arrived" && isTypo(last.label) ? last.label : null;
+}
+
+/** Returns whether a client's price is still in a shop's window, although an earlier write has a higher timestamp. */
+export function isYetToLose(client: string, { shops, writes }: Street): boolean {
+  const last = writes.at(-1);
+  return (
+    last?.client === client && !last.wins && shops.some(({ price }) => price?.value === last.value)
+  );
+}
+
+/** Returns a shop's remembered time, unless both prices are stamped and it came from a message that isn't drawn. */
+export function memoryToShow({ memory }: Shop, { writes }: Street): string | null {
+  if (memory === null || memory === "nothing" || memory.includes("#") || writes.length < 2)
+    return memory;
+  return writes.some(({ stamp }) => stamp.startsWith(memory)) ? memory : null;
 }
