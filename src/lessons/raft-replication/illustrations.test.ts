@@ -28,6 +28,11 @@ test("the servers whose logs end later refuse the candidate", () => {
   ]);
 });
 
+test("a candidate’s voters are listed, but not an established leader’s", () => {
+  expect(factsAt("3-who-may-lead", 5.48).voters).toEqual(["n4", "n5"]);
+  expect(factsAt("10-restriction", 10).voters).toEqual([]);
+});
+
 test("a repair carries every entry after the last match", () => {
   const { after, cargo, city } = factsAt("5-found-and-overwritten", 9.87).trains[2]!;
   expect([after?.index, city]).toEqual([2, "Rome"]);

@@ -53,6 +53,8 @@ export interface Yard extends Tour {
   readonly countsOld: boolean;
   /** Whether the picture shows the hub's election. A picture of entries or copies leaves out pre-votes. */
   readonly isElecting: boolean;
+  /** The hub's supporters, during its election and until a follower acknowledges it as the leader. */
+  readonly voters: readonly NodeId[];
   /** The hub's last entry, while voters are comparing it with their own. */
   readonly compared: TourEntry | null;
   /** What the picture points out: the entries alone, the leader's count of copies, or the consistency check. */
@@ -107,8 +109,10 @@ function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]):
   const running = serversOf(world).map(raftOf).find(Boolean);
   const ruleOff = Object.entries(RULES).find(([rule]) => running && !ruleOn(running, rule));
   const countsOld = running ? !ruleOn(running, "commit-own-term-only") : false;
+  const isNew = leader && trains.every((one) => one.role === "leader" || one.matchIndex === 0);
   return {
     ...tour,
+    voters: (candidate ? raftOf(candidate)?.granted : isNew ? leader.granted : null) ?? [],
     trains,
     countsOld,
     isElecting: candidate !== undefined,

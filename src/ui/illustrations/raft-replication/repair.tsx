@@ -193,7 +193,7 @@ function Check({
             {isForChild ? (
               <Chip text={follower.erased} look="gone" />
             ) : (
-              <Wreck city={follower.erased} hue="gray" />
+              <Wreck size={16} text={follower.erased} hue="gray" />
             )}
             <Text x={38} anchor="start" text="erased!" />
           </At>

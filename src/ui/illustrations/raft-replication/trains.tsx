@@ -13,21 +13,24 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { arrivalOf } from "./parts/arrival.ts";
+import { Ballots } from "./parts/Ballots.tsx";
 import { Hall } from "./parts/Hall.tsx";
 import { Cuts, useCuts } from "./parts/lab.tsx";
 import { isNoise, isRepeat } from "./parts/noise.ts";
 import { Booking, Route } from "./parts/Routes.tsx";
 import { endOf, Row, stopOf, tailOf, type Layout } from "./parts/Row.tsx";
-import { Bandmate, Banner, describeTour, Venue } from "./parts/Skyline.tsx";
-import { isReply, messageAt } from "./parts/traffic.ts";
+import { Bandmate, Banner, describeTour } from "./parts/Skyline.tsx";
+import { isReply, messageAt, wordFor } from "./parts/traffic.ts";
 
 const WIDE = { engine: 96, banner: 84, header: 26, footer: 32, pitch: 68, siding: 140, car: 38 };
 const NARROW = { engine: 46, banner: 66, header: 20, footer: 24, pitch: 48, siding: 62, car: 31 };
 const SHORT_BANNER = 66;
+/** In every scene, the booking that might be erased has this index. */
+const STAKE = 3;
 /** The room for the calendars or only for Alice's messages, and the height of the chasm between the sides of a partition. */
 const [LEAD, ARROW_ROOM, CHASM] = [64, 12, 28];
-/** The narrowest and the widest hall, the room for an erased booking, and the room for the clients in the banner. */
-const [MIN_HALL, MAX_HALL, WRECK, BAND] = [170, 240, 76, 366];
+/** The narrowest and the widest hall, and the room for an erased booking. */
+const [MIN_HALL, MAX_HALL, WRECK] = [170, 240, 76];
 
 /** Returns the indexes whose copies matter: the leader's last write if it's recent, and an entry that can commit it. */
 function countedBy({ log }: Train, countsOld: boolean): number[] {
@@ -82,7 +85,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     trains
       .flatMap(({ log }) => log)
       .find(({ text, index }) => text === facts.show && index >= first);
+  // A picture of only two trains can't count the votes.
+  const hasBallots =
+    facts.voters.length > 0 &&
+    trains.length > 2 &&
+    !isForChild &&
+    !hasHall &&
+    deciding === null &&
+    (facts.isElecting || (isWide && facts.focus === "entries"));
   const layout: Layout = {
+    hasBallots,
     isWide,
     hasHall,
     isSplit,
@@ -96,9 +108,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     xOf,
   };
 
+  // A step that ends with an election leaves out the copies that are only about to leave.
   const known = messages.filter(
-    ({ from, to }) =>
-      !isCut(from, to) && (deciding === null || from === deciding || to === deciding),
+    ({ from, to, progress }) =>
+      (progress > 0 || facts.focus !== "entries") &&
+      !isCut(from, to) &&
+      (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
     train.role === "down" || hasHall
@@ -124,6 +139,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const isOld = (index: number) =>
     !facts.countsOld &&
     leader!.log.some((entry) => entry.index === index && entry.term < leader!.term);
+  // One column stands out: the entry that is being counted, or the booking that is at stake.
+  const column =
+    counted.at(-1) ??
+    (kept
+      ? kept.index
+      : longest >= STAKE && (arrival?.isAstray || facts.focus === "entries")
+        ? STAKE
+        : null);
+  const isSafe = kept || (counted.length > 0 && column! <= leader!.commitIndex);
+  const incoming = shown.flatMap((one) =>
+    one && one.to === facts.hub && wordFor(one) === "yes" ? one.from : [],
+  );
   // On a phone, the tallies fit beside only a short train. Otherwise, the last one moves to the header.
   const isBeside = isWide || (!isLab && lead === 0 && longest < 5);
   // Bob stands beyond the chasm, and a server that is deciding can't see who got a confirmation.
@@ -165,40 +192,18 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           <Hall arrival={arrival} width={hallWidth} height={height - 8} />
         </At>
       )}
-      {hasHall && arrival.isAstray && facts.show !== null && (
-        <At x={(BAND + trunk) / 2} y={banner - 3}>
-          <Venue
-            city={facts.show}
-            isShow
-            isStoodUp
-            isOn={false}
-            visitors={clients.filter(({ flewTo }) => flewTo === facts.show)}
-            width={trunk - BAND}
-            height={banner - 5}
-          />
-        </At>
-      )}
-      {kept && (
+      {column !== null && (
         <rect
-          x={xOf(kept.index) - pitch / 2}
+          x={xOf(column) - pitch / 2}
           y={banner + 2}
           width={pitch}
           height={bottom - banner - 2}
           rx={8}
-          style={{ fill: tint("good", 0.45) }}
+          style={{
+            fill: tint(isSafe ? "good" : arrival?.isAstray ? "bad" : "gray", arrival ? 0.45 : 0.26),
+          }}
         />
       )}
-      {counted.map((index) => (
-        <rect
-          key={index}
-          x={xOf(index) - pitch / 2}
-          y={banner + 2}
-          width={pitch}
-          height={bottom - banner}
-          rx={8}
-          style={{ fill: tint(index <= leader!.commitIndex ? "good" : "gray", 0.16) }}
-        />
-      ))}
       {!isShort && (
         <At y={banner + sizes.header / 2}>
           {hasCalendars && <Text x={36} text="calendar" hue="gray" size={13} />}
@@ -245,6 +250,19 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
+      {hasBallots && (
+        <At
+          x={trunk - (isSplit && ids.indexOf(facts.hub!) >= border ? platform : 0)}
+          y={yOf(ids.indexOf(facts.hub!))}
+        >
+          <Ballots
+            voters={[...new Set([...facts.voters, ...incoming])]}
+            arrived={facts.voters.length}
+            needed={Math.floor(trains.length / 2) + 1}
+            isWide={isWide && !isLab}
+          />
+        </At>
+      )}
       {hasBooking && bookedAt >= 0 && (
         <Booking
           message={booking}

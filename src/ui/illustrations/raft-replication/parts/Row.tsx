@@ -12,7 +12,6 @@ import {
   Mark,
   SCENERY,
   SURFACE,
-  Text,
   useEnvironment,
   type Traveler,
 } from "../../kit/index.ts";
@@ -31,6 +30,8 @@ export interface Layout {
   readonly isSplit: boolean;
   /** Whether the hall where the band arrived takes up the room for messages and labels. */
   readonly hasHall: boolean;
+  /** Whether the hub's votes take up the end of its track. */
+  readonly hasBallots: boolean;
   /** The distance between two cars, and a car's height. */
   readonly pitch: number;
   readonly car: number;
@@ -77,9 +78,10 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   const cars =
     isWide && isCopy && tail + train.cargo.length * pitch + 120 < trunk ? train.cargo : [];
   const isFull = isWide && !isForChild;
-  const peer = isBack ? `to ${message.to}` : `from ${message.from}`;
   const label = isBack && message.label.includes("vote") ? wordFor(message) : message.label;
-  const lines = cars.length > 0 ? [peer] : isFull ? [label, peer] : [wordFor(message)];
+  // A route shows where cars come from and where a reply goes.
+  const lines = cars.length > 0 ? [] : [isFull ? label : wordFor(message)];
+  if (isFull && !isBack && cars.length === 0) lines.push(`from ${message.from}`);
   if (isFull && yard.focus === "check") {
     if (isCopy && train.after)
       lines.splice(0, 2, `${cars.length > 0 ? "goes" : label} after`, placeOf(train.after));
@@ -89,7 +91,8 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
   const asked = message.from === yard.hub && yard.compared;
   if (isFull && asked && tail + 170 < trunk && wordFor(message) === "vote?")
     lines[1] = `${message.from} ends at ${placeOf(asked)}`;
-  const length = cars.length * pitch + Math.max(...lines.map((line) => measure(line, size))) + 12;
+  const length =
+    cars.length * pitch + Math.max(0, ...lines.map((line) => measure(line, size))) + 12;
   const far = trunk - length - (isBack && isWide ? 26 : 0);
   const stop = stopOf(train, yard, layout);
   const near = Math.min(far, stop + 26);
@@ -117,14 +120,16 @@ function Delivery({ train, yard, layout, message }: RowProps & { message: Travel
           <Car entry={entry} width={pitch - 7} height={car} isCommitted={false} conflicts={false} />
         </At>
       ))}
-      <Chip
-        x={cars.length * pitch}
-        anchor="start"
-        text={lines.join("\n")}
-        hue={isBack ? hue : "gray"}
-        look={isBack ? "solid" : "soft"}
-        size={size}
-      />
+      {lines.length > 0 && (
+        <Chip
+          x={cars.length * pitch}
+          anchor="start"
+          text={lines.join("\n")}
+          hue={isBack ? hue : "gray"}
+          look={isBack ? "solid" : "soft"}
+          size={size}
+        />
+      )}
     </At>
   );
 }
@@ -139,14 +144,11 @@ function Signal(props: RowProps) {
     return (
       train.erased && (
         <At x={trunk - 34}>
-          {isForChild ? (
-            <Chip text={`${train.erased}\nerased!`} hue={hueOfWreck(train, yard)} size={13} />
-          ) : (
-            <Wreck city={train.erased} hue={hueOfWreck(train, yard)} />
-          )}
+          <Wreck text={`${train.erased}\nerased!`} hue={hueOfWreck(train, yard)} size={13} />
         </At>
       )
     );
+  if (layout.hasBallots && yard.isElecting && train.id === yard.hub) return null;
   if (nodeOf(train.id)?.status === "paused") return <Chip {...place} text="paused" />;
   const isVoting =
     message !== undefined && message.to === yard.hub && isReply(message) && isAboutVotes(message);
@@ -183,17 +185,11 @@ function Signal(props: RowProps) {
         size={isWide ? 18 : 13}
       />
     );
-  // A picture of only two trains can't count the votes.
-  const { trains } = yard;
-  const tally =
-    yard.isElecting && train.id === yard.hub && trains.length > 2
-      ? `votes in: ${trains.filter((one) => one === train || one.vote === "yes").length}\nneeds ${Math.floor(trains.length / 2) + 1}`
-      : "wants votes";
   if (train.role === "asking")
     return (
       <Chip
         {...place}
-        text={isWide ? (isForChild ? "Pick me!" : tally) : "asks"}
+        text={isWide ? (isForChild ? "Pick me!" : "wants votes") : "asks"}
         hue="ink"
         look="solid"
       />
@@ -214,12 +210,11 @@ function Signal(props: RowProps) {
       )
     );
   const hue = hueOfWreck(train, yard);
-  if (!isWide || isForChild)
-    return <Chip {...place} text={`${train.erased}\nerased!`} hue={hue} look="solid" />;
+  const text = `${train.erased}\nerased!`;
+  if (!isWide) return <Chip {...place} text={text} hue={hue} look="solid" />;
   return (
     <At x={Math.min(tail + 70, trunk - 90)}>
-      <Wreck city={train.erased} hue={hue} />
-      <Text x={38} anchor="start" text="erased!" hue={hue} size={16} />
+      <Wreck text={text} hue={hue} size={13} />
     </At>
   );
 }
@@ -256,7 +251,7 @@ export function Row(props: RowProps) {
     message?.label === "no match" &&
     train.nextIndex > first && { index: train.nextIndex - 1 };
   const framed = train.role !== "down" && !isUnknown && (checked || compared || rejected);
-  // Old entries fade once there are newer ones.
+  // Old entries turn pale once there are newer ones.
   const hasNews = !isForChild && !you && yard.trains.some((one) => endOf(one) > 2);
   const isBehind =
     leader &&
@@ -331,7 +326,7 @@ export function Row(props: RowProps) {
             const isOld = isLab
               ? index < train.commitIndex && next?.term === term
               : index === 1 || text === "Rome";
-            const isFaded = hasNews && isOld && !conflicts && index !== (framed && framed.index);
+            const isPale = hasNews && isOld && !conflicts && index !== (framed && framed.index);
             const drawn = (
               <Explained
                 as={
@@ -339,19 +334,20 @@ export function Row(props: RowProps) {
                     ? "Conflict: the newest leader has a different entry here"
                     : index > train.commitIndex
                       ? "Dashed entry: this server doesn’t know if it’s final"
-                      : isFaded && "Faded entry: settled earlier"
+                      : text === "no-op"
+                        ? "No-op: an empty entry that starts a term"
+                        : "Solid outline: this entry is final"
                 }
               >
-                <At opacity={isFaded ? 0.65 : 1}>
-                  <Car
-                    entry={entry}
-                    width={width}
-                    height={car}
-                    isCommitted={index <= train.commitIndex}
-                    conflicts={conflicts}
-                    isPromised={index <= train.commitIndex || text === yard.show}
-                  />
-                </At>
+                <Car
+                  entry={entry}
+                  width={width}
+                  height={car}
+                  isCommitted={index <= train.commitIndex}
+                  conflicts={conflicts}
+                  isPromised={index <= train.commitIndex || text === yard.show}
+                  isPale={isPale}
+                />
               </Explained>
             );
             return (

@@ -64,7 +64,7 @@ interface VenueProps {
 }
 
 /** Draws a stage with its fans and the clients who flew there. The origin is the middle of its base. */
-export function Venue({ city, isShow, isStoodUp, isOn, visitors, width, height }: VenueProps) {
+function Venue({ city, isShow, isStoodUp, isOn, visitors, width, height }: VenueProps) {
   const { isForChild } = useEnvironment();
   const [half, top] = [width / 2, 12 - height];
   const isEmpty = !isShow && visitors.some(({ state }) => state === "misled");

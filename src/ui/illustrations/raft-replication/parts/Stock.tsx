@@ -116,14 +116,25 @@ interface CarProps extends Box {
   readonly conflicts: boolean;
   /** Whether losing this entry would be a failure, which makes a conflict red. */
   readonly isPromised?: boolean;
+  /** Whether the entry is old news, which keeps its words dark and its body light. */
+  readonly isPale?: boolean;
 }
 
 /** Draws an entry in its term's color, dashed until the server knows that it's committed. An entry without a booking is a flatcar. */
-export function Car({ entry, isCommitted, conflicts, isPromised, width, height }: CarProps) {
+export function Car({
+  entry,
+  isCommitted,
+  conflicts,
+  isPromised,
+  isPale,
+  width,
+  height,
+}: CarProps) {
   const { term, text } = entry;
   const { isForChild, measure } = useEnvironment();
   const [right, low, hue] = [width / 2, height / 2, hueOf(term)];
-  const ink = isCommitted ? SURFACE : "var(--ink)";
+  const isFilled = isCommitted && !isPale;
+  const ink = isFilled ? SURFACE : "var(--ink)";
   const isWide = width > 50;
   const isFlat = !isForChild && (text === "no-op" || text === "read");
   const roof = isFlat ? -2 : -low;
@@ -143,17 +154,17 @@ export function Car({ entry, isCommitted, conflicts, isPromised, width, height }
         width={width}
         height={low - roof}
         rx={5}
-        strokeWidth={conflicts ? 3.5 : 2}
+        strokeWidth={conflicts ? 3.5 : isPale ? 1.25 : 2}
         strokeDasharray={isCommitted ? undefined : "5 4"}
         style={{
-          fill: isCommitted ? shade(hue) : tint(hue, 0.2),
+          fill: isFilled ? shade(hue) : tint(hue, isCommitted ? 0.38 : isPale ? 0.06 : 0.2),
           stroke: conflicts ? color(isPromised ? "bad" : "ink") : shade(hue),
         }}
       />
       <Text
         y={isForChild ? 0 : (isWide ? -9 : -7.5) - (isFlat ? 3 : 0)}
         text={fits(13) ? text : `${text.slice(0, 4)}…`}
-        size={isWide && !isFlat && fits(16) ? 16 : 13}
+        size={isWide && !isFlat && !isPale && fits(16) ? 16 : 13}
         fill={isFlat ? "var(--ink)" : ink}
       />
       {!isForChild && (
@@ -164,11 +175,13 @@ export function Car({ entry, isCommitted, conflicts, isPromised, width, height }
 }
 
 /** Draws an erased booking as a derailed car with its wheels in the air. */
-export function Wreck({ city, hue }: { city: string; hue: "bad" | "gray" }) {
+export function Wreck({ text, hue, size }: { text: string; hue: "bad" | "gray"; size: number }) {
   return (
-    <At y={3} rotate={-14}>
-      <Wheels xs={[-16, 16]} y={-16} r={5} />
-      <Chip text={city} hue={hue} look="solid" size={16} />
+    <At y={3} rotate={-12}>
+      {!useEnvironment().isForChild && (
+        <Wheels xs={[-16, 16]} y={text.includes("\n") ? -21 : -16} r={5} />
+      )}
+      <Chip text={text} hue={hue} look="solid" size={size} />
     </At>
   );
 }
