@@ -63,3 +63,34 @@ test("the storefront shows one client, but the whole queue", () => {
     facts: { clients: [{ id: "c1" }], queued: 187 },
   });
 });
+
+test("an open breaker’s tally still shows the ten attempts that opened it", () => {
+  expect(figureOf(play(scenario, "5-the-breaker-opens.txt", 8.12), "tally")).toMatchObject({
+    facts: { record: [true, true, true, false, false, false, true, false, true, false] },
+  });
+});
+
+test("the scoreboard tells a slow error from a quick one", () => {
+  const totalAt = (name: string, time: number) =>
+    (figureOf(play(scenario, name, time), "store") as Illustration<Store>).facts.results.total;
+  expect(totalAt("2-four-attempts.txt", 13)).toEqual({ page: 0, quickError: 0, slowError: 1 });
+  expect(totalAt("5-the-breaker-opens.txt", 8.7).quickError).toBeGreaterThan(0);
+});
+
+test("the scoreboard agrees with the final challenge’s checks", () => {
+  const resultsOf = (plan: string) => {
+    const run = play(scenario, `seed 4; set load 60%; set retries 2; ${plan}`, 20);
+    return (figureOf(run, "store") as Illustration<Store>).facts.results;
+  };
+  const slowdown = "rule breaker off; at 2s set speed 25%; at 9s set speed 100%";
+  expect(resultsOf(`rule retry-budget off; ${slowdown}`).total.page).toBe(23);
+  expect(resultsOf(slowdown).total.page).toBe(61);
+  const averageWait = (openTime: string) => {
+    const { total, waited } = resultsOf(
+      `set open-time ${openTime}; at 2s pause s1; at 9s resume s1`,
+    );
+    return waited / 1e6 / (total.page + total.quickError + total.slowError);
+  };
+  expect(averageWait("500ms")).toBeCloseTo(0.65);
+  expect(averageWait("5s")).toBeCloseTo(0.55);
+});

@@ -28,9 +28,10 @@ import {
   cascade,
   herd,
   loop,
+  restart,
   slowdown,
   store,
-  storefront,
+  storefronts,
   traffic,
   worstCase,
 } from "../../protocols/circuit-breaker/store.ts";
@@ -138,7 +139,8 @@ export const scenario = lesson({
   metrics: [
     loadAndGoodput,
     store,
-    storefront,
+    ...storefronts,
+    restart,
     slowdown,
     traffic,
     cascade,

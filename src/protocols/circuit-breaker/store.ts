@@ -19,6 +19,8 @@ import {
   type VisualMetric,
   type World,
 } from "#sdk";
+import { callerConfig } from "./nodes.ts";
+import { NO_RESULTS, withResult, type Results } from "./results.ts";
 import { callersIn, serverIn } from "./selectors.ts";
 import { speedOf } from "./server.ts";
 import {
@@ -66,22 +68,31 @@ interface Notes {
   readonly tries: readonly { readonly sent: Micros; readonly answered?: Micros }[];
   /** When the first caller's breaker last opened, and how many failures had tripped it. */
   readonly trip: { readonly at: Micros; readonly failures: number };
+  /** The outcomes that the first caller's breaker remembers, or that it remembered when it opened. */
+  readonly record: readonly boolean[];
+  /** When the run's earliest requests were sent. */
+  readonly starts: readonly Micros[];
+  readonly results: Results;
   /** Whether shoppers have ever arrived by themselves. */
   readonly wasBusy: boolean;
   /** The second at which `past` begins. */
   readonly since: number;
-  /** The queue's length at the start of each recent second, its peak in that second, and whether the server was slow. */
+  /** The queue's length at the start of each recent second, its peak in that second, and whether the server was slow or frozen. */
   readonly past: readonly {
     readonly length: number;
     readonly peak: number;
     readonly isSlow: boolean;
+    readonly isFrozen: boolean;
   }[];
   /** When the server last reset its connections, and the tenth of a second in which each retry then arrived. */
   readonly herd: { readonly since: Micros; readonly slots: readonly number[] } | null;
   readonly flows: Readonly<Record<Flow, SlidingWindow>>;
 }
 
-export interface Store extends Pick<Notes, "tries" | "trip" | "since" | "past" | "herd"> {
+export interface Store extends Pick<
+  Notes,
+  "tries" | "trip" | "since" | "past" | "herd" | "record" | "starts" | "results"
+> {
   readonly config: CallerConfig;
   readonly clients: readonly Client[];
   /** Whether shoppers arrive by themselves, or did earlier in the run. */
@@ -99,12 +110,12 @@ export interface Store extends Pick<Notes, "tries" | "trip" | "since" | "past" |
   readonly loss: number;
   /** Per second, over the last four seconds. */
   readonly rates: Readonly<Record<Flow, number>>;
-  /** How many of the storm's three charts to draw, while the lesson is still introducing them. */
-  readonly charts?: 1 | 2;
+  /** The one thing to draw below the store, in a step that introduces it. */
+  readonly focus?: "queue" | "traffic" | "budget" | "record" | "waits" | "reset";
 }
 
 const FIRST = "c1";
-const MOST = { endings: 3, seconds: 33, queued: 400, slots: 7, retries: 20 };
+const MOST = { endings: 3, seconds: 33, queued: 400, slots: 7, retries: 20, starts: 9 };
 const SLOT = 100 * MILLISECOND;
 
 const serverOf = (world: World) => contextOf<QueueContext>(serverIn(world));
@@ -115,7 +126,7 @@ const counted = ({ flows }: Notes, flow: Flow, time: Micros) => ({
 });
 
 function factsOf(notes: Notes, world: World): Store {
-  const { endings, tries, trip, since, past, herd, flows } = notes;
+  const { endings, tries, trip, since, past, herd, flows, record, starts, results } = notes;
   const { settings } = world;
   const server = serverOf(world);
   const isBusy = notes.wasBusy || hasTraffic(world);
@@ -140,6 +151,9 @@ function factsOf(notes: Notes, world: World): Store {
     trip,
     since,
     past,
+    record,
+    starts,
+    results,
     herd: isBusy ? null : herd,
     config,
     isBusy,
@@ -168,6 +182,9 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
       request: "",
       tries: [],
       trip: { at: 0, failures: 0 },
+      record: [],
+      starts: [],
+      results: NO_RESULTS,
       wasBusy: false,
       since: 0,
       past: [],
@@ -181,6 +198,10 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
         const notes = {
           ...before,
           flows: counted(before, attempt > 1 ? "retries" : "first", sent),
+          starts:
+            attempt === 1 && before.starts.length < MOST.starts
+              ? [...before.starts, sent]
+              : before.starts,
         };
         if (node !== FIRST) return notes;
         if (attempt === 1) return { ...notes, request: id, tries: [{ sent }] };
@@ -210,11 +231,17 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
         -MOST.endings,
       );
       const flows = isOk ? counted(notes, "served", at) : notes.flows;
-      return { ...notes, flows, endings: { ...notes.endings, [node]: own } };
+      const results = withResult(notes.results, isOk, data.began, at);
+      return { ...notes, flows, results, endings: { ...notes.endings, [node]: own } };
     },
     log: {
-      opened: (notes, { failures }, { node, time: at }) =>
-        node === FIRST ? { ...notes, trip: { at, failures } } : notes,
+      opened(notes, { failures }, { node, time: at }) {
+        if (node !== FIRST) return notes;
+        // The breaker clears its outcomes as it opens, so the last one follows from the number of failures.
+        const kept = notes.record.slice(1 - callerConfig.window);
+        const isOk = kept.filter((one) => !one).length === failures;
+        return { ...notes, trip: { at, failures }, record: [...kept, isOk] };
+      },
       "still-failing": (notes, _, { node, time: at }) =>
         node === FIRST ? { ...notes, trip: { ...notes.trip, at } } : notes,
       reset: (notes, _, { time }) =>
@@ -223,7 +250,11 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
           : { ...notes, herd: { since: time, slots: [] } },
     },
   },
-  step(notes, _, world) {
+  step(before, _, world) {
+    const caller = world.node(FIRST);
+    const record =
+      caller.stateName === "closed" ? contextOf<CallerContext>(caller)?.outcomes : null;
+    const notes = record && record !== before.record ? { ...before, record } : before;
     const second = Math.floor(world.time / SECOND);
     const length = serverOf(world)?.queue.length ?? 0;
     if (second < notes.since + notes.past.length) {
@@ -232,7 +263,12 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
         ? { ...notes, past: notes.past.with(-1, { ...last, peak: length }) }
         : notes;
     }
-    const now = { length, peak: length, isSlow: speedOf(world.settings) < 1 };
+    const now = {
+      length,
+      peak: length,
+      isSlow: speedOf(world.settings) < 1,
+      isFrozen: serverIn(world).status === "paused",
+    };
     const since = Math.max(0, second + 1 - MOST.seconds);
     const kept = notes.past.slice(since - notes.since);
     const past = Array.from({ length: second + 1 - since }, (__, i) => kept[i] ?? now);
@@ -247,22 +283,25 @@ export const store = defineChecks<typeof logEvents, Request | Response>().define
   }),
 });
 
-const withCharts = (id: string, charts: 1 | 2): VisualMetric<Notes> => ({
+const storeWith = (id: string, focus: NonNullable<Store["focus"]>): VisualMetric<Notes> => ({
   ...store,
   id,
   figure: (notes, world): Illustration<Store> => ({
     type: "illustration",
     name: "circuit-breaker/store",
     title: "The big sale",
-    facts: { ...factsOf(notes, world), charts },
+    facts: { ...factsOf(notes, world), focus },
   }),
 });
 
 /** Draws the store with only the chart of its queue. */
-export const slowdown = withCharts("slowdown", 1);
+export const slowdown = storeWith("slowdown", "queue");
 
 /** Draws the store with the charts of its queue and its traffic. */
-export const traffic = withCharts("traffic", 2);
+export const traffic = storeWith("traffic", "traffic");
+
+/** Draws the store with the attempts that a restart ends. */
+export const restart = storeWith("restart", "reset");
 
 /** Draws only the retries that follow a restart. */
 export const herd: VisualMetric<Notes> = {
@@ -295,20 +334,27 @@ function withoutOldEndings(client: Client): Client {
   return isOld && waiting > 0 ? { ...client, endings: [] } : client;
 }
 
-/** Draws only the first client, which leaves room to compare two runs. */
-export const storefront: VisualMetric<Notes> = {
+const closeUp = (id: string, extra: Pick<Store, "focus"> = {}): VisualMetric<Notes> => ({
   ...store,
-  id: "storefront",
+  id,
   figure(notes, world): Illustration<Store> {
     const facts = factsOf(notes, world);
     return {
       type: "illustration",
       name: "circuit-breaker/store",
       title: "c1, one of three clients",
-      facts: { ...facts, clients: facts.clients.slice(0, 1).map(withoutOldEndings) },
+      facts: { ...facts, ...extra, clients: facts.clients.slice(0, 1).map(withoutOldEndings) },
     };
   },
-};
+});
+
+/** These draw only the first client, which leaves room to compare two runs or to explain one idea. */
+export const storefronts = [
+  closeUp("storefront"),
+  closeUp("coins", { focus: "budget" }),
+  closeUp("tally", { focus: "record" }),
+  closeUp("fail-fast", { focus: "waits" }),
+];
 
 /** The most attempts that a request makes, and the load from first attempts in percent. */
 export interface WorstCase {

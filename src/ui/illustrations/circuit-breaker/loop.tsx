@@ -47,13 +47,13 @@ function Picture({ facts: { queued, rates, config, speed }, width, height }: Pic
       <At {...place(0.5, 0.28)}>
         <Heap rows={Math.min(7, Math.ceil(queued / 55))} size={1.4 * size} />
       </At>
-      <Chip {...place(0.5, 0.38)} text={`Long queue\n${queued} attempts`} size={size} hue="bad" />
+      <Chip {...place(0.5, 0.38)} text={`Long queue\n${wait} s of waiting`} size={size} hue="bad" />
       <Arrow from={at(0.68, 0.28)} to={at(0.8, 0.55)} {...arrow} />
       <Person look={3} {...place(0.78, 0.7)} size={5.4 * size} mood="sad" />
       <Emblem name="alarm-clock" {...place(0.88, 0.74)} size={3 * size} />
       <Chip
         {...place(0.79, 0.9)}
-        text={`Timeouts\n${wait} s wait, ${config.timeout / SECOND} s limit`}
+        text={`Timeouts\nafter ${config.timeout / SECOND} s`}
         size={size}
         hue="bad"
       />

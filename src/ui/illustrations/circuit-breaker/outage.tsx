@@ -26,7 +26,7 @@ const [LENGTH, GAP] = [24 * SECOND, 0.6 * SECOND];
 /** Each result has its own row. */
 const ROWS = [
   { result: "served", label: "Got the page", mood: "happy", fill: SCENERY.grass },
-  { result: "rejected", label: "Got a quick no", mood: "worried", fill: SCENERY.sand },
+  { result: "rejected", label: "Got a quick no", mood: "neutral", fill: SCENERY.sand },
   { result: "timedOut", label: "Waited for an error", mood: "sad", fill: SCENERY.velvet },
 ] as const;
 
@@ -65,14 +65,14 @@ function Picture({ facts, width, height, time }: PictureProps<Outage>) {
               const place = Math.floor(arrived / GAP);
               const isNeedless = result === "rejected" && arrived > (resumed ?? Infinity);
               return (
-                <Head
+                <At
                   key={arrived}
                   x={xOf(arrived)}
                   y={0.095 * height + (isWide ? 17 : 20) * (place % stagger)}
-                  look={place}
-                  size={head}
-                  mood={isNeedless ? "sad" : mood}
-                />
+                >
+                  {isNeedless && <circle r={0.66 * head} style={{ fill: color("bad") }} />}
+                  <Head look={place} size={head} mood={isNeedless ? "sad" : mood} />
+                </At>
               );
             })}
         </At>

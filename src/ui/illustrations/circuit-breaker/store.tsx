@@ -22,14 +22,18 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Backoffs } from "./parts/Backoffs.tsx";
+import { Budget } from "./parts/Budget.tsx";
 import { Attempts, Herd, Load, SECOND } from "./parts/Charts.tsx";
 import { DEFENSES, Defenses } from "./parts/Defenses.tsx";
 import { Demand, DEMAND, WorstLoad } from "./parts/Demand.tsx";
 import { Bunting, Switch, Warehouse } from "./parts/Floor.tsx";
 import { Plan } from "./parts/Plan.tsx";
+import { Scoreboard } from "./parts/Scoreboard.tsx";
 import { remarkOn, Shoppers } from "./parts/Shoppers.tsx";
 import { STATES, States, Tally } from "./parts/States.tsx";
 import { isStruggling } from "./parts/struggling.ts";
+import { Together } from "./parts/Together.tsx";
+import { Waits } from "./parts/Waits.tsx";
 
 const WIDE = { client: 132, box: 92, lever: 52, server: 256, desk: 142, coin: 24 };
 const NARROW = { client: 56, box: 72, lever: 28, server: 128, desk: 116, coin: 12 };
@@ -42,6 +46,15 @@ const REJECTION_SHOWN = 0.25 * SECOND;
 
 /** After a queue this long, its chart matters more than the breaker's states. */
 const STORM = 60;
+
+const FOCUSED = {
+  queue: Load,
+  traffic: Load,
+  budget: Budget,
+  record: Tally,
+  waits: Waits,
+  reset: Together,
+};
 
 /** Adds a count to the label of identical messages on one link, because they travel together and share one arrow. */
 function withCounts(messages: PictureProps<Store>["messages"]) {
@@ -56,9 +69,14 @@ function withCounts(messages: PictureProps<Store>["messages"]) {
 
 /** Draws the chart that explains this run. */
 function Chart(props: PictureProps<Store>) {
-  const { clients, herd, isBusy, past, queued, trip } = props.facts;
-  const { isLab, isOffered } = useEnvironment();
+  const { clients, focus, herd, isBusy, past, queued, trip } = props.facts;
+  const { isChallenge, isLab, isOffered } = useEnvironment();
   const { breaker, endings, waiting } = clients[0]!;
+  if (focus) {
+    const Focused = FOCUSED[focus];
+    return <Focused {...props} />;
+  }
+  if (isChallenge && isBusy) return <Scoreboard {...props} />;
   if (DEFENSES.some(({ label }) => isOffered(label))) return <Defenses {...props} />;
   if (!isLab && past.some(({ length }) => length > STORM)) return <Load {...props} />;
   // The other two states don't matter until the breaker has opened.
@@ -279,27 +297,8 @@ function Picture(props: PictureProps<Store>) {
                 size={13}
               />
             )}
-            {isHelping && budget === null && isCloseUp && hasDesk && !isForChild && (
-              <At x={(wire + dock) / 2} y={62}>
-                <Chip
-                  text={box === WIDE ? `✓ ${id} adds no new load` : "✓ No new\nload"}
-                  hue="good"
-                  look="solid"
-                  size={box === WIDE ? 15 : 13}
-                />
-                {last?.isRejected && box === WIDE && (
-                  <Chip
-                    y={32}
-                    text={`✓ Fails fast: no ${config.timeout / SECOND} s wait`}
-                    hue="good"
-                    look="solid"
-                    size={15}
-                  />
-                )}
-              </At>
-            )}
-            {budget !== null && (!breaker || isCloseUp) && (
-              <At x={wire + 4 + box.coin / 2} y={breaker ? 40 + box.coin / 2 : -25}>
+            {budget !== null && !breaker && facts.focus !== "budget" && (
+              <At x={wire + 4 + box.coin / 2} y={-25}>
                 {Array.from({ length: config.saved }, (_, n) => (
                   <At key={n} x={1.05 * box.coin * n}>
                     {n + 1 <= budget ? (
@@ -321,10 +320,10 @@ function Picture(props: PictureProps<Store>) {
                     )}
                   </At>
                 ))}
-                {budget < 1 && (!breaker || hasDesk) && (
+                {budget < 1 && (
                   <Chip
                     x={-box.coin / 2}
-                    y={breaker ? box.coin / 2 + 13 : 44}
+                    y={44}
                     anchor="start"
                     text="can’t retry"
                     hue="warning"

@@ -42,7 +42,7 @@ export function Attempts({ facts: { tries, config, clients }, width, height, tim
           x={width - 12}
           y={y - size}
           anchor="end"
-          text="c1’s tries over time"
+          text={`c1’s ${isForChild ? "tries" : "attempts"} over time`}
           hue="gray"
           size={size}
         />
@@ -109,19 +109,19 @@ export function Attempts({ facts: { tries, config, clients }, width, height, tim
 
 /** Charts the queue over time, next to the attempts per second and the server's capacity. */
 export function Load({ facts, width, height, time }: Props) {
-  const { since, past, queued, rates, config, charts = 3 } = facts;
+  const { since, past, queued, rates, config, focus } = facts;
   const { isForChild } = useEnvironment();
   const [left, right, top, base] = [
     isForChild ? 12 : 38,
-    charts === 1 ? width - 24 : 0.54 * width,
+    focus === "queue" ? width - 24 : 0.54 * width,
     26,
     height - 22,
   ];
   /** The seconds since the left edge of the chart. */
   const now = time / SECOND - since;
-  const span = Math.max(24, now);
+  const span = Math.max(focus === "queue" ? 10 : 24, now);
   /** The queue length at the top of the chart. */
-  const peak = Math.max(80, queued, ...past.map((second) => second.peak));
+  const peak = Math.max(focus === "queue" ? 40 : 80, queued, ...past.map((second) => second.peak));
   const xOf = (t: number): number => left + ((right - left) * t) / span;
   const yOf = (length: number): number => base - ((base - top) * length) / peak;
   const line = [
@@ -132,7 +132,10 @@ export function Load({ facts, width, height, time }: Props) {
   const firstSlowdown = slow.filter((t, i) => t === slow[0]! + i);
   // On a phone, a label at the end of the axis would touch the goodput bar.
   const last = width > 500 ? span : 0.9 * span;
-  const ticks = [1, 2, 3, 4].map((i) => 8 * i - (since % 8)).filter((t) => t > 2 && t <= last);
+  const step = focus === "queue" ? 4 : 8;
+  const ticks = [1, 2, 3, 4]
+    .map((i) => step * i - (since % step))
+    .filter((t) => t > 2 && t <= last);
   const capacity = (config.workers * SECOND) / config.service;
   const start = 0.6 * width;
   const unit = (width - start - 10) / Math.max(3 * capacity, rates.first + rates.retries);
@@ -186,7 +189,7 @@ export function Load({ facts, width, height, time }: Props) {
         ticks.map((t) => (
           <Text key={t} x={xOf(t)} y={base + 12} text={`${since + t} s`} size={13} hue="gray" />
         ))}
-      {charts > 1 && (
+      {focus !== "queue" && (
         <>
           <Text
             x={start}
@@ -215,7 +218,7 @@ export function Load({ facts, width, height, time }: Props) {
           />
         </>
       )}
-      {charts > 2 && (
+      {focus === undefined && (
         <>
           <g opacity={0.2}>{bar(0, capacity * facts.speed, 0.77, "gray")}</g>
           <Text

@@ -25,16 +25,17 @@ const recentEndings = ({ endings, waiting }: Client, time: number) =>
   );
 
 /** Returns what a lone shopper says. The shopper gets more annoyed with each attempt. */
-export function remarkOn({ clients, trip }: Store, time: number, isSpared: boolean): string {
+export function remarkOn({ clients, focus, trip }: Store, time: number, isSpared: boolean): string {
   const client = clients[0]!;
   const ending = recentEndings(client, time).at(-1);
   if (!ending && client.breaker === "halfOpen") return "Is the store back yet?";
-  if (!ending && client.breaker === "open") return "I asked before it opened.";
+  if (!ending && client.breaker === "open") return "Where’s my page?";
   if (!ending) return client.isRetrying ? "Hello? Anyone there?" : "Is that guitar on sale?";
   if (ending.isOk)
     return trip.failures > 0 ? "Mine! Sorry, neighbors." : "Half price! I’ll take it!";
   if (ending.isRejected)
     return isSpared ? "OK, I’ll come back later." : "Well, that was a quick no.";
+  if (focus === "budget") return "No coin, no retry?!";
   if (client.waiting > SWAMPED) return "Fine. I’ll play air guitar.";
   if (client.breaker === "open") return "Did someone unplug it?";
   return client.endings.length > 1 ? "I waited for an error?!" : "I’ll shop somewhere else.";

@@ -27,9 +27,15 @@ export const STATES = {
 const MOVES = ["Close", "Open", "Try another now"];
 
 /** Draws the attempts that the first client's breaker remembers, oldest first, and how close it is to opening. */
-export function Tally({ facts: { clients, config }, width, height, time }: PictureProps<Store>) {
+export function Tally({
+  facts: { clients, config, record },
+  width,
+  height,
+  time,
+}: PictureProps<Store>) {
   const { isForChild, you } = useEnvironment();
-  const { outcomes: recorded, timeouts } = clients[0]!;
+  const { breaker, timeouts } = clients[0]!;
+  const recorded = breaker === "closed" ? clients[0]!.outcomes : record;
   // The role-play has to stop just before the timeout that opens the breaker, so that failure is drawn early.
   const isTimingOut = you !== null && timeouts.some((due) => due - time <= SECOND / 50);
   const outcomes = isTimingOut ? [...recorded, false].slice(-config.window) : recorded;
@@ -37,9 +43,11 @@ export function Tally({ facts: { clients, config }, width, height, time }: Pictu
   const [pitch, size] = width > 500 ? [52, 17] : [33, 13];
   const limit = config.threshold * config.window;
   const rule =
-    outcomes.length < config.window
-      ? `It can’t open until it has ${config.window} attempts.`
-      : `The breaker opens at ${limit} of ${config.window}.`;
+    breaker === "open"
+      ? "That opens the breaker!"
+      : outcomes.length < config.window
+        ? `It can’t open until it has ${config.window} attempts.`
+        : `The breaker opens at ${limit} of ${config.window}.`;
   return (
     <At x={width / 2}>
       <Text
