@@ -9,3 +9,9 @@ test("links and longer words are left alone", () => {
   const html = '<a href="https://example.com/click">ClickHouse</a> counts clicks.';
   expect(withTouchVerbs(html)).toBe(html);
 });
+
+test("a story's sound effect isn't an instruction", () => {
+  expect(withTouchVerbs("Click! The lock opens. Now click!")).toBe(
+    "Click! The lock opens. Now tap!",
+  );
+});

@@ -1,7 +1,7 @@
 /** Words instructions for the learner's device, so that text only ever has to say “click.” */
 
-/** Matches a mouse verb, or an HTML tag, whose attributes have to stay as they are. */
-const MOUSE_VERB = /<[^>]*>|\b(?:[Rr]ight-click|[Cc]lick)\b/g;
+/** Matches a mouse verb, or an HTML tag, whose attributes have to stay as they are. “Click!” is a sound. */
+const MOUSE_VERB = /<[^>]*>|\b(?:[Rr]ight-click|click|Click(?!!))\b/g;
 const TOUCH_VERBS: Readonly<Record<string, string>> = {
   Click: "Tap",
   click: "tap",
