@@ -81,3 +81,10 @@ test.each([10, 40, 45, 50, 55, 60, 70, 80, 90, 100, 125, 150])(
     expect(top.waiting).toBeLessThanOrEqual(top.most);
   },
 );
+
+test("the queue’s chart doesn’t dip when the pause ends", () => {
+  const run = play(scenario, "7-toy-retry.txt", 30);
+  const { facts } = figureOf(run, "night") as Illustration<Night>;
+  const totals = facts.seconds.map(([first, retries]) => first + retries);
+  expect(totals[20]).toBeGreaterThan(totals[19]! / 2);
+});

@@ -237,7 +237,9 @@ export const night = defineChecks<typeof logEvents>().defineMetric<
   start: () => ({ seconds: [], pause: null }),
   step(chart, _, world) {
     const missing = Math.min(NIGHT, Math.floor(world.time / SECOND)) + 1 - chart.seconds.length;
-    if (missing <= 0) return chart;
+    // At the moment that a pause ends, its requests have left the backlog but aren't in the queue yet.
+    const isResuming = chart.pause?.to === world.time / SECOND;
+    if (missing <= 0 || isResuming) return chart;
     const queue = [...(serverIn(world)?.queue ?? []).map(orderOf), ...unreadIn(world)];
     const retries = queue.filter(({ isRetry }) => isRetry).length;
     const now = [queue.length - retries, retries] as const;

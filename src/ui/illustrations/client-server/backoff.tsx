@@ -18,7 +18,11 @@ function Picture({ width, height }: PictureProps<null>) {
     <>
       <Cards rows={2} width={width} height={height} />
       <At y={4}>
-        <RetryRow title="Same wait, no limit" attempts={attemptsWith(1, Infinity)} {...row} />
+        <RetryRow
+          title={`Retry every ${FIRST_WAIT} s`}
+          attempts={attemptsWith(1, Infinity)}
+          {...row}
+        />
       </At>
       <ExampleTag x={width - 14} y={22} anchor="end" size={13} />
       <At y={4 + row.height}>

@@ -4,8 +4,8 @@ import {
   Chip,
   color,
   EDGE,
-  Emblem,
   ExampleTag,
+  Explained,
   FAINT,
   Head,
   Mark,
@@ -20,6 +20,7 @@ import { Thumb } from "../kit/Thumb.tsx";
 import { useDial } from "../kit/use-dial.ts";
 import { Awning, Cards, Note, Ticket } from "./parts/props.tsx";
 import { retriesWith, SHOWTIME, TIMEOUT, type Retry } from "./parts/retry-wave.ts";
+import { Screen } from "./parts/Screen.tsx";
 
 const STOPS = [0, 1, 2, 3, 4, 5, 6, 7, 8];
 /** The length of the timeline, in seconds. */
@@ -51,11 +52,15 @@ function Row({ retry: { sent, answered, outcome }, look, xOf, size }: RowProps) 
         strokeDasharray="1 7"
         style={{ stroke: color("blue") }}
       />
-      <path
-        d={`M${from} 0 H${to}`}
-        strokeWidth={0.45 * size}
-        style={{ stroke: tint(outcome === "timed out" ? "bad" : "orange", 0.55) }}
-      />
+      <Explained as="Bar: how long a client waits for its response">
+        <rect
+          x={from}
+          y={-0.22 * size}
+          width={to - from}
+          height={0.44 * size}
+          style={{ fill: tint(outcome === "timed out" ? "bad" : "orange", 0.55) }}
+        />
+      </Explained>
       <Note x={from - 0.3 * size} size={0.9 * size} isRetry />
       <Head look={look} x={to + 0.3 * size} size={0.9 * size} mood={isServed ? "happy" : "sad"} />
       {isServed ? (
@@ -93,9 +98,27 @@ function Picture({ width, height }: PictureProps<null>) {
           text={`${isWide ? "Jaws starts" : "Jaws"} at ${SHOWTIME} s`}
           size={text}
         />
-        <g opacity={0.3}>
-          <Emblem name="shark" y={axis / 2} size={0.7 * theater} />
-        </g>
+        <At x={-0.44 * theater} y={3.2 * text}>
+          <Screen width={0.88 * theater} height={0.4 * theater} />
+        </At>
+        {retries.map(({ outcome }, i) => (
+          <At
+            key={i}
+            x={((i % 4) - 1.5) * 0.22 * theater}
+            y={3.2 * text + (0.54 + 0.22 * Math.floor(i / 4)) * theater}
+          >
+            <At scale={theater / 220}>
+              <path
+                d="M-16 12 V-6 q0 -10 10 -10 h12 q10 0 10 10 V12 Z M-21 4 h6 v8 h30 v-8 h6 v17 h-42 Z"
+                strokeWidth={1.8}
+                style={{ fill: SCENERY.velvet, stroke: EDGE }}
+              />
+            </At>
+            {outcome === "served" && (
+              <Head look={i} y={-0.02 * theater} size={0.14 * theater} mood="happy" />
+            )}
+          </At>
+        ))}
       </At>
       <g aria-live="polite">
         <Chip

@@ -96,14 +96,23 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Street width={width} height={height} />
+      {game.turn === BLACKOUT && (
+        <rect
+          width={width}
+          height={height}
+          rx={12}
+          opacity={0.75}
+          style={{ fill: SCENERY.night }}
+        />
+      )}
       <Cheer when={isOver} />
       <ExampleTag x={8} y={18} anchor="start" size={13} />
-      {game.turn >= BLACKOUT - 1 && !isOver && (
+      {!isOver && (
         <Emblem
           name={game.turn === BLACKOUT ? "high-voltage" : "cloud-with-lightning"}
           x={0.41 * width}
           y={0.1 * height}
-          size={3.4 * text}
+          size={(2.6 + 0.25 * game.turn) * text}
         />
       )}
       <At x={0.24 * width} y={0.56 * height}>
@@ -154,6 +163,21 @@ function Picture({ width, height }: PictureProps<null>) {
           )}
         </At>
         {isLost && <Emblem name="person-shrugging" y={0.47 * height} size={0.32 * height} />}
+        {!isLost &&
+          [1, 2, 3]
+            .slice(game.sold.length - 1)
+            .map((i) => (
+              <rect
+                key={i}
+                x={-button.width / 2}
+                y={height * (0.3 + 0.12 * i) - button.height / 2}
+                {...button}
+                rx={10}
+                strokeDasharray="5 6"
+                opacity={0.4}
+                style={{ fill: "none", stroke: EDGE }}
+              />
+            ))}
         {(isLost ? [] : game.sold).map((number, i) => {
           const label = `Order ${number}: seat F${7 + i}`;
           const entry = (

@@ -41,6 +41,11 @@ function Picture({ facts: sold, width, height, messages }: PictureProps<number>)
               size={0.52 * row}
               mood={sold < 2 || ticket ? "neutral" : remembers ? "happy" : "sad"}
             />
+            {sold > 1 && !ticket && (
+              <At x={0.12 * width + 0.17 * row} y={0.66 * row} rotate={-12}>
+                <Ticket size={0.075 * width} />
+              </At>
+            )}
             <Chip
               x={0.12 * width}
               y={0.84 * row}

@@ -338,7 +338,7 @@ function Picture(props: PictureProps<Office>) {
       })}
       <At x={boothX} y={ground - booth.height}>
         {isWide && isTall && !hasLoad && !isForChild && <Billboard />}
-        <Booth facts={facts} {...booth} isHidden={isBlind} />
+        <Booth facts={facts} {...booth} isHidden={isBlind} time={time} />
       </At>
       {hasPile && !isBlind && (
         <At x={wicket[0] - pile.width / 2 - 8} y={ground}>

@@ -10,7 +10,7 @@ function Picture({ width, height }: PictureProps<null>) {
       <Cards rows={1} width={width} height={height} />
       <At y={4}>
         <RetryRow
-          title="Same wait, no limit"
+          title={`Retry every ${FIRST_WAIT} s`}
           attempts={attemptsWith(1, Infinity)}
           xOf={scaleOf(width)}
           height={height - 6}

@@ -1,8 +1,8 @@
 /** A bar for each call's wait, under a line for the timeout. The customer behind each late call stands above the chart. */
 import type { ResponseTimes } from "../../../protocols/client-server/pictures.ts";
-import { At, Chip, color, EDGE, Explained, Panel, Person, Text, tint } from "../kit/index.ts";
+import { At, Chip, color, EDGE, Panel, Person, Text, tint } from "../kit/index.ts";
 import type { Drawing, PictureProps } from "../kit/index.ts";
-import { Awning, SIGN, Street, Ticket } from "./parts/props.tsx";
+import { Awning, PRICE, SIGN, Street } from "./parts/props.tsx";
 
 const SECOND = 1e6;
 /** The chart has room for this many calls, so that its bars stay in place as it fills. */
@@ -76,20 +76,18 @@ function Picture({ facts, width, height }: PictureProps<ResponseTimes>) {
           x={20}
           y={row - 0.55 * seat}
           width={failed.length * seat + 8}
-          height={1.35 * seat}
+          height={(failed.some(({ took }) => took !== null) ? 1.55 : 1.15) * seat + 4}
           hue="bad"
         />
       )}
       {failed.map(({ id, took }, k) => {
         const x = 24 + (k + 0.5) * seat;
-        const from = row + 0.5 * seat;
+        const from = row + 0.76 * seat;
         return (
           <g key={id}>
             <Person id={id.split(".")[0]!} x={x} y={row} mood="sad" size={0.95 * seat} />
             {took !== null && (
-              <Explained as="Late response: a ticket that arrived after its buyer gave up">
-                <Ticket x={x} y={from} size={0.75 * seat} />
-              </Explained>
+              <Text x={x} y={from} text={`$${PRICE}`} hue="bad" size={width > 500 ? 22 : 13} />
             )}
           </g>
         );

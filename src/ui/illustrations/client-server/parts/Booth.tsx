@@ -6,6 +6,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Explained,
   Head,
   Person,
@@ -14,6 +15,7 @@ import {
   Text,
   useEnvironment,
 } from "../../kit/index.ts";
+import { COLUMNS, pitchOf } from "./pile.ts";
 import { Awning, Note, PRICE, SIGN, Ticket } from "./props.tsx";
 
 interface Props {
@@ -22,8 +24,23 @@ interface Props {
   readonly height: number;
 }
 
+interface BoothProps extends Props {
+  readonly isHidden: boolean;
+  readonly time: number;
+}
+
+/** In the final challenge, the movie starts this many seconds after Alice looks up her ticket. */
+const DEADLINE = 15;
+
+/** Says whether a lone customer's ticket has been found, or else how long she has left. */
+function countdownOf({ customers, sold }: Office, time: number): string {
+  if (sold > 0) return "Found it!";
+  const left = Math.ceil(DEADLINE - (time - (customers[0]?.trips[0]?.left ?? time)) / 1e6);
+  return left > 0 ? `Jaws in ${left} s` : "Jaws is on!";
+}
+
 /** Draws the booth below the origin. Its shutter is down if it has crashed, or if the learner can't see inside. */
-export function Booth({ facts, width, height, isHidden }: Props & { readonly isHidden: boolean }) {
+export function Booth({ facts, width, height, isHidden, time }: BoothProps) {
   const { nodeOf, you, isForChild } = useEnvironment();
   const { serving, sold, waiting, customers, load, delivered, wasted, isLookup } = facts;
   const status = nodeOf("s1")?.status ?? "up";
@@ -36,6 +53,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   const bill = customers.length === 1 && load === 0 && !isForChild ? `: $${PRICE * sold}` : "";
   const down = isForChild ? "Asleep" : "Down";
   const notice = isHidden ? "?" : { up: null, paused: "Paused", crashed: down }[status];
+  const found = customers.length === 1 && !isForChild ? countdownOf(facts, time) : `${sold} found`;
   const hasTally = isTall && load > 0;
   const tickets = Math.min(sold, 6);
   const pitch = Math.min(0.33, 0.9 / tickets) * width;
@@ -65,6 +83,23 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
         />
         <rect x={left + 2} width={width - 4} height={28} rx={9} style={{ fill: SIGN }} />
       </g>
+      {isShut && (
+        <path
+          d={`M0 30 V${sill}`}
+          strokeWidth={width - 22}
+          strokeDasharray="1.5 11"
+          strokeLinecap="butt"
+          opacity={0.35}
+          style={{ stroke: EDGE }}
+        />
+      )}
+      {isShut && !isHidden && isTall && (
+        <Emblem
+          name={isForChild ? "zzz" : "collision"}
+          y={sill - 0.18 * width}
+          size={0.32 * width}
+        />
+      )}
       <Text y={14} text={you === "s1" ? "You" : "s1"} size={width > 130 ? 18 : 14} />
       {!isShut && isForChild && (
         <path
@@ -154,7 +189,7 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
             ))}
           <Chip
             y={height - (isTall ? 26 : 17)}
-            text={isLookup ? `${sold} found` : `${sold} sold${bill}`}
+            text={isLookup ? found : `${sold} sold${bill}`}
             size={width > 130 ? 17 : 13}
             hue={isTwice ? "bad" : "gray"}
             look={isTwice ? "solid" : "soft"}
@@ -165,15 +200,16 @@ export function Booth({ facts, width, height, isHidden }: Props & { readonly isH
   );
 }
 
-/** Draws the queue as a pile on a cart whose wheels stand at the origin. The notes shrink when the pile gets too tall. */
+/** Draws the queue as a pile on a cart whose wheels stand at the origin. The notes overlap or shrink when the pile gets too tall. */
 export function Pile({ facts: { queue, waiting, load }, width, height }: Props) {
   const rowOf = (columns: number) => (0.7 * width) / columns;
   const fits = (columns: number) =>
     Math.ceil(queue.length / columns) * rowOf(columns) <= height - 56;
-  // In steady traffic, the notes start small, or else a growing pile would soon seem to collapse.
-  const columns = [load > 0 ? 4 : 2, 4, 5, 6, 7, 8, 10].find(fits) ?? 14;
+  const columns = load > 0 ? COLUMNS : ([2, 4, 5, 6, 7, 8, 10].find(fits) ?? 14);
   const [cell, row] = [width / columns, rowOf(columns)];
   const rows = Math.ceil(queue.length / columns);
+  const pitch = load > 0 ? pitchOf(rows, row, height - 56) : row;
+  const sway = 0.08 * width * (1 - pitch / row);
   return (
     <g>
       <g strokeWidth={2} style={{ stroke: EDGE, fill: SURFACE }}>
@@ -191,15 +227,19 @@ export function Pile({ facts: { queue, waiting, load }, width, height }: Props) 
       {queue.map(({ from, isRetry }, i) => (
         <At
           key={i}
-          x={width / 2 - ((i % columns) + 0.5) * cell}
-          y={-21 - (Math.floor(i / columns) + 0.5) * row}
+          x={
+            width / 2 -
+            ((i % columns) + 0.5) * cell +
+            sway * (Math.cos(Math.floor(i / columns) / 4) - 1)
+          }
+          y={-21 - row / 2 - Math.floor(i / columns) * pitch}
         >
           <Note size={0.92 * cell} isRetry={isRetry} />
           {columns === 2 && <Head id={from} mood="neutral" size={0.42 * cell} />}
         </At>
       ))}
       <Chip
-        y={height > 200 ? (width > 100 ? 16 : 11) : -37 - rows * row}
+        y={height > 200 ? (width > 100 ? 16 : 11) : -37 - row + pitch - rows * pitch}
         text={`${waiting} waiting`}
         size={width > 100 ? 16 : 13}
         hue={waiting > 8 ? "bad" : "gray"}

@@ -2,7 +2,7 @@
 import type { Office } from "../../../../protocols/client-server/pictures.ts";
 import { color, EDGE, hueOf, Panel, Text, useEnvironment } from "../../kit/index.ts";
 
-/** The load at the bar's right end, in percent. */
+/** The load at the bar's right end, in percent, unless the total is higher. */
 const FULL = 150;
 
 interface Props {
@@ -20,7 +20,7 @@ export function Load({ facts, isWide, hidesTotal }: Props) {
   const [width, size] = isWide ? [330, 16] : [244, 13];
   const [row, left] = [isWide ? 24 : 17, 12 - width];
   const total = hidesTotal ? load : requests * load;
-  const lengthOf = (percent: number) => ((width - 24) * Math.min(FULL, percent)) / FULL;
+  const lengthOf = (percent: number) => ((width - 24) * percent) / Math.max(FULL, total);
   const bar = { x: left, y: 1.25 * row, height: 0.7 * row, rx: 3 };
   const extra = hidesTotal ? "retries = ?" : `${total - load}% retries = ${total}%`;
   const sum = requests > 1 ? `${load}% + ${extra}` : `${load}%`;
@@ -59,7 +59,7 @@ export function Load({ facts, isWide, hidesTotal }: Props) {
             weight={500}
           />
           <Text
-            x={left + lengthOf(100)}
+            x={left + ((width - 24) * 100) / FULL}
             y={2.55 * row}
             text={isWide ? "Server’s limit: 100%" : "Limit: 100%"}
             size={size}

@@ -1,7 +1,8 @@
 /** One app's retries during an outage, on a timeline. */
-import { Arrow, Chip, Emblem, Person, SCENERY, Text, tint } from "../../kit/index.ts";
+import { Arrow, At, Chip, Mark, Person, Text, tint } from "../../kit/index.ts";
 import { FIRST_WAIT, REOPENS, SHOWTIME, type Attempts } from "./backoff.ts";
-import { Note } from "./props.tsx";
+import { Note, Ticket } from "./props.tsx";
+import { Screen } from "./Screen.tsx";
 
 /** The most retries that the learner's app sends. */
 export const LIMIT = 3;
@@ -16,8 +17,8 @@ export function scaleOf(width: number): (second: number) => number {
 function verdictOf({ sends, outcome }: Attempts): string {
   if (outcome === "gave up") return "Out of retries, and it’s still down!";
   return outcome === "served"
-    ? `In at ${sends.at(-1)} s, with ${sends.length - 1} retries`
-    : `In at ${sends.at(-1)} s, but the movie started!`;
+    ? `A ticket after ${sends.length - 1} retries`
+    : "Too late! The movie started.";
 }
 
 interface RowProps {
@@ -38,7 +39,7 @@ export function RetryRow({ title, attempts, xOf, height, size }: RowProps) {
   const zones = [
     { from: -2, to: REOPENS, name: "Box office down", fill: tint("bad", 0.14) },
     { from: REOPENS, to: SHOWTIME, name: "Open", fill: tint("good", 0.2) },
-    { from: SHOWTIME, to: SPAN, name: "Jaws is on", fill: SCENERY.night },
+    { from: SHOWTIME, to: SPAN, name: "Jaws is on", fill: "none" },
   ];
   return (
     <>
@@ -61,6 +62,9 @@ export function RetryRow({ title, attempts, xOf, height, size }: RowProps) {
           look={isServed && isFrugal ? "solid" : "soft"}
         />
       </g>
+      <At x={xOf(SHOWTIME)} y={top}>
+        <Screen width={xOf(SPAN) - xOf(SHOWTIME)} height={bottom - top} />
+      </At>
       {zones.map(({ from, to, name, fill }) => (
         <g key={name}>
           <rect
@@ -73,14 +77,16 @@ export function RetryRow({ title, attempts, xOf, height, size }: RowProps) {
           <Text x={xOf((from + to) / 2)} y={top + 0.8 * size} text={name} size={size - 1} />
         </g>
       ))}
-      <g opacity={0.25}>
-        <Emblem name="shark" x={xOf((SHOWTIME + SPAN) / 2)} y={line} size={0.3 * height} />
-      </g>
       {sends.map((at, i) => {
         const previous = sends[i - 1];
         return (
           <g key={i}>
             <Note x={xOf(at)} y={line} size={note} isRetry={i > 0} />
+            {at < REOPENS ? (
+              <Mark kind="cross" x={xOf(at)} y={line + 0.3 * note} size={0.3 * note + 5} />
+            ) : (
+              <Ticket x={xOf(at)} y={line + 0.5 * note + 9} size={0.7 * note + 10} />
+            )}
             {previous !== undefined && (
               <>
                 <Arrow
