@@ -317,3 +317,10 @@ test("fallback answers count as working, but degraded", async () => {
   const isDegraded = () => lab.situation().headline === "Working, but degraded";
   expect(await lab.timeUntil(isDegraded, 15 * SECOND)).toBeLessThan(Infinity);
 });
+
+test("a service with a plural name takes a singular verb", async () => {
+  const store = await LabSession.open(shop);
+  await store.act("crash pay");
+  const { headline, facts } = store.situation();
+  expect([headline, ...facts].join(" ")).toContain("pay is down");
+});

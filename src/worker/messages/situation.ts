@@ -17,7 +17,7 @@ import {
 import { findExplanation } from "./find-explanation.ts";
 import { textFor, wordingFor, type Level, type Wording } from "./level.ts";
 import type { Manifest } from "./manifest.ts";
-import { namesAt, type Names } from "./names.ts";
+import { namesAt } from "./names.ts";
 
 export interface Situation {
   /**
@@ -110,14 +110,21 @@ export function describeSituation(
     rulesOff.length > 0 &&
     !rulesOff.some(({ id }) => explanation?.settings?.[id] === "off") &&
     (faults.length === 0 || violation !== null || earlier.length > 0);
+  // A service is one thing even if its name is plural, as in “Payments is down.”
+  const isPlural = (id: string): boolean =>
+    PLURAL_NAME.test(names?.byId.get(id) ?? "") &&
+    (wording === "eli5" ||
+      lesson.nodes.some(
+        (node) => node.id === id && (node.body === "crowd" || node.kind === "client"),
+      ));
   return {
     outcome:
       ["working", "neutral"].includes(effect.outcome) && earlier.length > 0
         ? "degraded"
         : effect.outcome,
-    headline: withAgreement(headline, names),
+    headline: withAgreement(headline, isPlural),
     facts: [...conditions, ...ruleFacts, ...effect.facts, ...earlier].map((fact) =>
-      withAgreement(fact, names),
+      withAgreement(fact, isPlural),
     ),
     why: isAboutRule
       ? describeLatestRule(run, rulesOff, wording)
@@ -130,14 +137,12 @@ export function describeSituation(
 /** Matches a plural name such as Visitors, but not Tess, Iris, Gus, or Wes. */
 const PLURAL_NAME = /..[^isu]s$/;
 
-/** Makes the verb plural where a clause starts with a node that has a plural name, as in “Visitors are down.” */
-function withAgreement(text: string, names: Names | null): string {
+/** Makes the verb plural where a clause starts with a group of people, as in “Visitors are down.” */
+function withAgreement(text: string, isPlural: (id: string) => boolean): string {
   return text.replaceAll(
     /(^|, and )(\w+) (is|has)(?= |n’t)/g,
     (clause, start: string, id: string, verb: string) =>
-      PLURAL_NAME.test(names?.byId.get(id) ?? "")
-        ? `${start}${id} ${verb === "is" ? "are" : "have"}`
-        : clause,
+      isPlural(id) ? `${start}${id} ${verb === "is" ? "are" : "have"}` : clause,
   );
 }
 
