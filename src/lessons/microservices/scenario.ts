@@ -152,7 +152,6 @@ export const scenario = lesson({
     Down: "Closed",
     "One program": "One counter",
     "Buy now": "Hungry!",
-    "Last 10 s": "Just now",
     Oldest: "Front",
     "Your call is": "Hold on!",
     "important to us": "Still pumping",

@@ -7,6 +7,6 @@ export const examples = [
     title: "Who deals with the extra orders?",
   }),
   fixedPicture("breaker", { name: "microservices/breaker", title: "Is Recommendations back yet?" }),
-  fixedPicture("mesh", { name: "microservices/mesh", title: "A little bus for every service" }),
+  fixedPicture("mesh", { name: "microservices/mesh", title: "A proxy for every service" }),
   fixedPicture("spares", { name: "microservices/spares", title: "Where do two spares help most?" }),
 ];

@@ -121,6 +121,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const last = results.at(-1);
   const state = STATES[last ?? "skipped"];
   const loss = ending === null || ending === "found" ? null : LOSSES[ending];
+  const streak = moves.length - 1 - moves.lastIndexOf("call");
+  const news = streak > 1 ? `That’s ${streak} skips in a row. Is it back yet?` : state.news;
   const isWide = width > 500;
   const text = isWide ? 18 : 13;
   const stall = { width: isWide ? 190 : 122, height: 0.27 * height };
@@ -192,7 +194,7 @@ function Picture({ width, height }: PictureProps<null>) {
         <Chip
           x={width / 2}
           y={height - (isWide ? 88 : 76)}
-          text={loss ?? (last ? state.news : "Calls keep timing out, so the breaker opened.")}
+          text={loss ?? (last ? news : "Calls keep timing out, so the breaker opened.")}
           hue={loss ? "bad" : state.hue}
           size={text}
         />

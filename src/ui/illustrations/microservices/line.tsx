@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
+  Handle,
   Head,
   Mark,
   Person,
@@ -23,10 +24,10 @@ import { Floor, hueAt, Storefront, Waiting } from "./parts/props.tsx";
 import { Rates } from "./parts/Rates.tsx";
 
 /** The numbers of columns to try, from the largest figures to the smallest. */
-const COLUMNS = [8, 11, 13, 16, 22, 28, 34, 40];
+const COLUMNS = [8, 11, 13, 16, 18, 22, 28, 34, 40];
 
-/** Two runs start with room for this many orders, so that equal lines look equal. */
-const PAIRED_PLACES = 50;
+/** Two runs start with room for the toy's highest limit, so that equal lines look equal and the handle's track holds still. */
+const PAIRED_PLACES = 150;
 
 const lookOf = (order: number): number => 3 * order + Math.floor(order / 8);
 
@@ -104,23 +105,15 @@ function Counter({
   );
 }
 
-/** Draws the served and lost orders as one bar, under a title. */
-function Results({
-  title,
-  tally: { served, lost },
-  width,
-}: {
-  readonly title: string;
-  readonly tally: Tally;
-  readonly width: number;
-}) {
+/** Draws the served and lost orders as one bar. */
+function Results({ served, lost, width }: Tally & { readonly width: number }) {
   const { isForChild } = useEnvironment();
   const [size, step] = width > 150 ? [16, 22] : [13, 16];
   const split = (width * served) / Math.max(1, served + lost);
   const bar = { y: 0.6 * step, height: 0.55 * step };
   return (
     <>
-      <Text anchor="start" text={title} size={size} />
+      <Text anchor="start" text="In total" size={size} />
       <rect {...bar} width={width} style={{ fill: color(lost > 0 ? "bad" : "gray") }} />
       <rect {...bar} width={split} style={{ fill: color("good") }} />
       <Text
@@ -153,7 +146,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
   const [isWide, isTall] = [width > 500, height > 250];
   const counter = {
     width: isWide ? (isTall ? 180 : 140) : 100,
-    height: isTall ? 0.5 * height : height - 20,
+    height: isTall ? 0.58 * height : height - 20,
   };
   const area = { width: width - counter.width - 34, height: height - (isTall ? 74 : 42) };
   const places = Math.max(length, limit ?? 0, isTall ? 0 : PAIRED_PLACES);
@@ -176,26 +169,30 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
     (_, i) => placeOf(i),
   );
   const end = carpet.at(-1)!;
+  /** Returns the direction in which a line of this length grows. */
+  const directionAt = (count: number) => (Math.floor((count - 1) / columns) % 2 ? 1 : -1);
+  /** Returns the place just behind a line of this length. */
+  const behind = (count: number): Point => {
+    const [x, y] = placeOf(count - 1);
+    return [x + 0.6 * directionAt(count) * cell, y];
+  };
   const rejections = messages.filter(
     ({ fate, label }) => fate === "flying" && label === "rejected",
   ).length;
   // A role-play's full line needs the floor for its choices.
   const hasRates = needsRates && isTall && end[1] < 0.5 * height && !(isHidden && limit !== null);
   const isRejecting = rejections > 0;
-  // Two runs play too fast to show each rejection, so the limit's label counts them.
-  const rejected = isTall ? 0 : total.lost - facts.timedOut;
-  const [left, right] = rejected > 0 ? [100, 85] : [70, 30];
   const arriving =
     isTall && !isHidden && !isRejecting && length === limit
       ? messages.find(({ fate, to }) => fate === "flying" && to === "pay")
       : undefined;
-  /** The direction in which the line's last row grows. */
-  const outward = Math.floor((carpet.length - 1) / columns) % 2 ? 1 : -1;
+  const outward = directionAt(carpet.length);
   // Two runs play too fast for anyone to follow one order.
   const numbers = isTall ? facts.numbers : null;
   const size = isWide ? 17 : 13;
   const isPartialFix =
     newestFirst && facts.limit === null && gone > 0 && lately.served > lately.lost && you === null;
+  const hasCollapsed = gone > 0 && lately.served === 0 && you === null;
   const hasShed = total.lost > 0 || isRejecting;
   const isSheddingFix = facts.limit !== null && hasShed && facts.timedOut === 0 && you === null;
   return (
@@ -209,14 +206,36 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         size={size}
         hue={gone > 0 ? "bad" : undefined}
       />
-      <Text
-        x={area.width + 12}
-        y={19}
-        anchor="end"
-        text={`${newestFirst ? "Newest" : "Oldest"}${isWide && !isPicking ? " goes first" : ""} ›`}
-        size={size}
-        hue={hueAt("pay")}
-      />
+      {isTall && (
+        <Text
+          x={area.width + 12}
+          y={19}
+          anchor="end"
+          text={`${newestFirst ? "Newest" : "Oldest"} ${isPicking || isForChild ? "›" : isWide ? "goes first ›" : "first"}`}
+          size={size}
+          hue={hueAt("pay")}
+        />
+      )}
+      {!isTall && limit !== null && (
+        <>
+          {/* Two runs play too fast to show each rejection, so a label counts them. */}
+          <Text
+            x={area.width + 12}
+            y={19}
+            anchor="end"
+            text={`${total.lost - facts.timedOut} rejected`}
+            size={size}
+            hue="warning"
+          />
+          <polyline
+            points={Array.from({ length: PAIRED_PLACES }, (_, i) => placeOf(i)).join(" ")}
+            strokeWidth={0.86 * cell}
+            strokeLinejoin="round"
+            opacity={0.35}
+            style={{ fill: "none", stroke: SCENERY.velvet }}
+          />
+        </>
+      )}
       <polyline
         points={carpet.join(" ")}
         strokeWidth={0.86 * cell}
@@ -257,7 +276,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
         />
       )}
       {limit !== null && (
-        <At x={end[0] + 0.6 * outward * cell} y={end[1]}>
+        <At x={behind(carpet.length)[0]} y={end[1]}>
           <path d={`M0 ${-0.5 * cell} v${cell}`} strokeWidth={6} style={{ stroke: EDGE }} />
           {(arriving || (isRejecting && isTall)) && (
             <At x={outward * cell * (1.6 - 0.8 * (arriving?.progress ?? 1))}>
@@ -267,34 +286,36 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Line
               )}
             </At>
           )}
-          <Chip
-            x={Math.min(Math.max(0, left - end[0]), area.width - right - end[0])}
-            y={Math.min(0.5 * cell + 15, height - 15 - end[1])}
-            text={
-              isRejecting && isTall
-                ? "Full: rejected!"
-                : `Limit: ${limit}${rejected > 0 ? ` (${rejected} rejected)` : ""}`
-            }
-            size={isTall ? size : 13}
-            hue="warning"
-          />
+          {isTall && (
+            <Chip
+              x={Math.min(Math.max(0, 70 - end[0]), area.width - 30 - end[0])}
+              y={Math.min(0.5 * cell + 15, height - 15 - end[1])}
+              text={isRejecting ? "Full: rejected!" : `Limit: ${limit}`}
+              size={size}
+              hue="warning"
+            />
+          )}
         </At>
       )}
       <At x={width - counter.width - 10} y={12}>
         <Counter facts={facts} {...counter} isHidden={isHidden} />
-        {isTall &&
-          !isHidden &&
-          (!hasRates || you !== null) &&
-          Object.entries({ "Last 10 s": lately, "In total": total }).map(([title, tally], i) => (
-            <At key={title} y={counter.height + (0.055 + 0.21 * i) * height}>
-              <Results
-                title={title}
-                tally={{ ...tally, lost: tally.lost + rejections }}
-                width={counter.width}
-              />
-            </At>
-          ))}
+        {isTall && !isHidden && (!hasRates || you !== null) && (
+          <At y={counter.height + 0.08 * height}>
+            <Results served={total.served} lost={total.lost + rejections} width={counter.width} />
+          </At>
+        )}
       </At>
+      {!isTall && limit !== null && <Handle setting="set limit" at={behind} isBare />}
+      {hasCollapsed && isTall && (
+        <Chip
+          x={12 + area.width / 2}
+          y={height - (isWide ? 24 : 18)}
+          text={isForChild ? "No one gets pizza!" : "Goodput: 0 orders per second"}
+          hue="bad"
+          look="solid"
+          size={isWide ? 20 : 14}
+        />
+      )}
       {isPartialFix && isTall && !isForChild && (
         <At x={12} y={height - 20}>
           <Chip

@@ -1,4 +1,4 @@
-/** A service mesh, in which every service has its own little bus. One of them has crashed. */
+/** A service mesh, in which every service has its own van. One of them has crashed. */
 import {
   Arrow,
   At,

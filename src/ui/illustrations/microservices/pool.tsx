@@ -1,27 +1,30 @@
-/** The Shop's threads in one row, over the latest customers. Page views flood the row until they reach the bulkhead. */
+/** The Shop's threads in one row, over the latest orders. Page views flood the row until they reach the bulkhead. */
 import type { Store } from "../../../protocols/microservices/pictures.ts";
 import {
   At,
   EDGE,
   Explained,
   Handle,
+  Head,
+  Mark,
   Text,
   tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Clerk } from "./parts/Clerk.tsx";
-import { latestVisits, Outcome } from "./parts/Customers.tsx";
 import { Floor, hueAt, Storefront } from "./parts/props.tsx";
 
 function Picture({ facts, width, height, time }: PictureProps<Store>) {
-  const { bulkhead, timeout, recent, threads } = facts;
+  const { bulkhead, timeout, recent, threads, orders } = facts;
   const pages = threads.filter((thread) => thread?.service === "recs").length;
   const isWide = width > 500;
-  const shop = { width: width - 28, height: 0.62 * height };
+  const shop = { width: width - 28, height: 0.66 * height };
   const seat = shop.width / threads.length;
   const free = threads.filter((thread) => !thread).length;
-  const cards = isWide ? 6 : 5;
+  const [places, left] = isWide ? [10, 140] : [7, 70];
+  const pitch = (width - left - 14) / places;
+  const latest = recent.filter(({ isOrder }) => isOrder).slice(-places);
   const seated = [...threads.keys()].toSorted(
     (a, b) => Number(threads[b]?.service === "recs") - Number(threads[a]?.service === "recs"),
   );
@@ -54,7 +57,7 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
             <Clerk
               thread={thread}
               look={i}
-              size={Math.min(56, 0.72 * seat)}
+              size={Math.min(62, 0.76 * seat)}
               time={time}
               timeout={timeout}
               hasBulkhead={bulkhead !== null}
@@ -79,14 +82,34 @@ function Picture({ facts, width, height, time }: PictureProps<Store>) {
           </At>
         )}
         {bulkhead !== null && (
-          <Handle setting="set bulkhead-size" at={(count) => [seat * count, 52]} isBare />
+          <Handle setting="set bulkhead-size" at={(count) => [seat * count, 56]} isBare />
         )}
       </At>
-      {latestVisits(recent, cards).map((visit, i) => (
-        <At key={i} x={6 + ((i + 0.5) * (width - 12)) / cards} y={0.84 * height}>
-          <Outcome visit={visit} isRoomy={isWide} isNewest={visit === recent.at(-1)} />
-        </At>
-      ))}
+      <At y={0.87 * height}>
+        <Text
+          x={16}
+          anchor="start"
+          text={`Latest${isWide ? " " : "\n"}orders`}
+          size={words.size}
+          hue={hueAt("pay")}
+        />
+        {latest.map(({ serial, result }, i) => {
+          // A new order takes the place of the oldest, so that the other faces hold still.
+          const place = (orders - latest.length + i) % places;
+          const isServed = result === "served";
+          return (
+            <At key={place} x={left + (place + 0.4) * pitch}>
+              <Head look={serial} size={isWide ? 31 : 25} mood={isServed ? "happy" : "sad"} />
+              <Mark
+                kind={isServed ? "check" : "cross"}
+                x={0.33 * pitch}
+                y={8}
+                size={isWide ? 21 : 17}
+              />
+            </At>
+          );
+        })}
+      </At>
     </>
   );
 }

@@ -50,7 +50,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Store>) 
     <>
       <Floor width={width} height={height} />
       <At x={customer / 2 + 2}>
-        <Customers facts={facts} width={customer} height={height} />
+        <Customers facts={facts} width={customer} height={height} time={time} />
       </At>
       {buildings.map(({ id, x, y, size }) => {
         const road = [junction, placeOf(id)].join(" ");

@@ -68,7 +68,13 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     <>
       <Floor width={width} height={height} />
       <At x={shop.x / 2 - 2}>
-        <Customers facts={facts} width={shop.x - (isWide ? 14 : 2)} height={height} />
+        <Customers
+          facts={facts}
+          width={shop.x - (isWide ? 14 : 2)}
+          height={height}
+          time={time}
+          isDeciding={deciding !== null}
+        />
       </At>
       {!isLab &&
         !isChallenge &&

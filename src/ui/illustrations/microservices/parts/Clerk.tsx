@@ -12,11 +12,9 @@ import {
   type Hue,
   type Mood,
 } from "../../kit/index.ts";
+import { STUCK } from "./outlook.ts";
 import { Pass } from "./Passes.tsx";
 import { hueAt } from "./props.tsx";
-
-/** A thread that has waited this long, in simulated µs, is drawn as stuck. */
-const STUCK = 500_000;
 
 interface UniformedProps {
   readonly look: number;

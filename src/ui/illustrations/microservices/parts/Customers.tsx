@@ -1,14 +1,11 @@
 /** The Shop's customers, and how their requests ended. */
-import type { Store, Visit } from "../../../../protocols/microservices/pictures.ts";
+import type { Store } from "../../../../protocols/microservices/pictures.ts";
 import {
   At,
   Bubble,
   Chip,
   EDGE,
   Emblem,
-  Explained,
-  Head,
-  Mark,
   Panel,
   Person,
   SURFACE,
@@ -16,13 +13,15 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
+import { outlookOf } from "./outlook.ts";
 import { hueAt } from "./props.tsx";
 
 const RESULTS = {
   served: { word: "served", hue: "good", mood: "happy" },
   fallback: { word: "fallback", hue: "warning", mood: "neutral" },
   failed: { word: "failed", hue: "bad", mood: "sad" },
-  unknown: { word: "unsure", hue: "gray", mood: "worried" },
+  unknown: { word: "timed out", hue: "bad", mood: "worried" },
+  waiting: { word: "waiting", hue: "gray", mood: "asleep" },
 } as const;
 
 /** The emblem and the words on a customer's phone. */
@@ -44,58 +43,64 @@ const REMARKS = {
   unknown: "So… did\nit work?",
 };
 
-/** Returns the latest visits. A new one takes the place of the oldest, so that the other cards hold still. */
-export const latestVisits = (recent: readonly Visit[], count: number): Visit[] =>
-  recent.slice(-count).toSorted((a, b) => ((a.serial - 1) % count) - ((b.serial - 1) % count));
-
-interface OutcomeProps {
-  readonly visit: Visit;
-  readonly isRoomy: boolean;
-  readonly isNewest: boolean;
-}
-
-/** Draws a card with what a customer asked for and what they got. */
-export function Outcome({ visit: { serial, isOrder, result }, isRoomy, isNewest }: OutcomeProps) {
-  const { isForChild } = useEnvironment();
-  const { word, hue, mood } = RESULTS[result];
-  const [width, height, x] = isRoomy ? [114, 44, 19] : [62, 34, 0];
-  const card = { x: -width / 2, y: -height / 2, width, height };
-  return (
-    <>
-      <Panel {...card} hue={hue} />
-      {isNewest && (
-        <Explained as="Thick frame: the newest customer">
-          <rect {...card} rx={10} strokeWidth={4} style={{ fill: "none", stroke: EDGE }} />
-        </Explained>
-      )}
-      {isRoomy && <Head x={-35} look={serial} size={28} mood={mood} />}
-      <Text
-        x={x}
-        y={-8}
-        text={isOrder ? "order" : isRoomy || isForChild ? "page view" : "page"}
-        size={13}
-        hue={hueAt(isOrder ? "pay" : "recs")}
-      />
-      {/* On a phone, only bad news gets a word, so that it stands out. */}
-      {result === "served" && !isRoomy ? (
-        <Mark kind="check" y={8} size={14} />
-      ) : (
-        <Text
-          x={x}
-          y={8}
-          text={result === "unknown" && isRoomy ? "timed out" : word}
-          size={isRoomy ? 15 : 13}
-          hue={hue}
-        />
-      )}
-    </>
-  );
-}
-
 interface Props {
   readonly facts: Store;
   readonly width: number;
   readonly height: number;
+  readonly time: number;
+  /** Hides the old results, which would look like the answer to a role-play's question. */
+  readonly isDeciding?: boolean;
+}
+
+/** Returns the face of the customer who orders, or of the one who views a page. */
+const lookOf = (isOrder: boolean, isForChild: boolean): number =>
+  isOrder ? 2 : isForChild ? 1 : 3;
+
+/** Draws a card below the origin, with one customer who stands for all orders or all page views. */
+function Outlook({
+  facts,
+  width,
+  height,
+  time,
+  isDeciding,
+  isOrder,
+}: Props & { readonly isOrder: boolean }) {
+  const { isForChild } = useEnvironment();
+  const outlook = outlookOf(facts, isOrder, time);
+  const result = isDeciding && outlook !== "waiting" ? null : outlook && RESULTS[outlook];
+  const size = width > 100 ? 17 : 13;
+  return (
+    <>
+      <Panel
+        x={3 - width / 2}
+        y={0}
+        width={width - 6}
+        height={height}
+        hue={result?.hue ?? "gray"}
+      />
+      <Text
+        y={size + 1}
+        text={isOrder ? "order" : "page view"}
+        size={size}
+        hue={hueAt(isOrder ? "pay" : "recs")}
+      />
+      <Person
+        look={lookOf(isOrder, isForChild)}
+        y={height / 2}
+        size={Math.min(0.8 * width, height - 4 * size)}
+        mood={result?.mood ?? "neutral"}
+      />
+      {result && (
+        <Chip
+          y={height - size - 2}
+          text={result.word}
+          hue={result.hue}
+          look={result.hue === "bad" ? "solid" : "soft"}
+          size={size}
+        />
+      )}
+    </>
+  );
 }
 
 /** Draws the latest customer with their phone. */
@@ -115,7 +120,7 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
   return (
     <At y={0.36 * height}>
       <Person
-        look={isOrder === false ? (isForChild ? 1 : 3) : 2}
+        look={lookOf(isOrder ?? true, isForChild)}
         y={4.2 * size}
         size={2.7 * size}
         mood={result?.mood ?? "neutral"}
@@ -166,28 +171,28 @@ function Shopper({ facts: { recent, threads }, width, height }: Props) {
 export const isQuiet = ({ isScored, isLab, recent, threads }: Store): boolean =>
   !isScored && !isLab && recent.length + threads.filter(Boolean).length <= 2;
 
-/** Draws the latest customers below the origin. In a quiet store, one customer gets all of the space. */
+/** Draws how the orders and the page views are going, below the origin. In a quiet store, one customer gets all of the space. */
 export function Customers(props: Props) {
   const { facts, width, height } = props;
-  const { recent, orders, failedOrders, paidOrders, failedPages, isScored, isLab } = facts;
-  const { isForChild, nodeOf } = useEnvironment();
+  const { orders, failedOrders, paidOrders, failedPages, isScored, isLab } = facts;
+  const { nodeOf } = useEnvironment();
   const stuck = facts.threads.filter(
     (call) => call && call.service !== "recs" && (nodeOf(call.service)?.status ?? "up") !== "up",
   ).length;
   const isRoomy = width > 100;
   const size = isRoomy ? 16 : 13;
+  const card = (isScored ? 0.3 : 0.36) * height;
   if (isQuiet(facts)) return <Shopper {...props} />;
   return (
     <>
-      <Text y={26} text={`Latest\n${isForChild ? "kids" : "customers"}`} size={size} />
-      {latestVisits(recent, isScored ? 4 : 5).map((visit, i) => (
-        <At key={i} y={(0.19 + 0.125 * i) * height}>
-          <Outcome visit={visit} isRoomy={isRoomy} isNewest={visit === recent.at(-1)} />
+      {[true, false].map((isOrder, i) => (
+        <At key={i} y={12 + i * (card + 8)}>
+          <Outlook {...props} height={card} isOrder={isOrder} />
         </At>
       ))}
       {isScored && (
         <>
-          <Chip y={0.73 * height} text={`${paidOrders} orders\npaid`} hue="good" size={size} />
+          <Chip y={0.735 * height} text={`${paidOrders} orders\npaid`} hue="good" size={size} />
           <Chip
             y={0.89 * height}
             text={`${failedPages} page\nviews\nfailed`}
@@ -217,7 +222,7 @@ export function Customers(props: Props) {
       {!isScored && !isLab && orders > 1 && failedOrders === 0 && paidOrders < orders && (
         <Chip
           y={0.88 * height}
-          text={`${orders - paidOrders} of ${orders}\norders\n${isRoomy ? "timed out" : "unsure"}`}
+          text={`${orders - paidOrders} of ${orders}\norders\ntimed out`}
           hue="bad"
           look="solid"
           size={size}

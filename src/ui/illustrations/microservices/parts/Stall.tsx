@@ -1,4 +1,4 @@
-/** A service: a stall with its own database, and the calls that are queued in front of it. */
+/** A service: a stall, and the calls that are queued in front of it. */
 import type { Stall as Facts } from "../../../../protocols/microservices/pictures.ts";
 import {
   At,
@@ -12,7 +12,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { QueuePlaces } from "./Plan.tsx";
-import { Database, EMBLEMS, hueAt, Storefront } from "./props.tsx";
+import { EMBLEMS, hueAt, Storefront } from "./props.tsx";
 
 interface Props {
   readonly stall: Facts;
@@ -58,11 +58,11 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
       <Text x={width / 2} y={isRoomy ? 28 : 22} text={id} size={isRoomy ? 17 : 13} />
       <Emblem
         name={speed < 1 && !isHidden ? "snail" : EMBLEMS[id]}
-        x={(notice ? 0.14 : isForChild ? 0.5 : isHidden ? 0.2 : 0.33) * width}
+        x={(notice ? 0.14 : isHidden ? 0.33 : 0.5) * width}
         y={y}
-        size={0.42 * height}
+        size={(notice ? 0.42 : 0.5) * height}
       />
-      {notice ? (
+      {notice && (
         <Chip
           x={0.63 * width}
           y={y}
@@ -71,10 +71,8 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
           look="solid"
           size={isRoomy ? 15 : 13}
         />
-      ) : (
-        !isForChild && <Database x={(isHidden ? 0.8 : 0.67) * width} y={y} scale={height / 80} />
       )}
-      {isHidden && <Mark kind="unknown" x={width / 2} y={y} size={0.34 * height} />}
+      {isHidden && <Mark kind="unknown" x={0.67 * width} y={y} size={0.34 * height} />}
       {status === "crashed" && <Mark kind="cross" x={width - 4} size={24} />}
       {length === 0 && (
         <At y={height + 0.6 * step + 4}>

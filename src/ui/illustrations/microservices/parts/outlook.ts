@@ -1,0 +1,30 @@
+/** Sums up how each kind of request is going, so that one customer can stand for all of them. */
+import type { Store, Visit } from "../../../../protocols/microservices/pictures.ts";
+
+/** A thread that has waited this long, in simulated µs, is drawn as stuck. */
+export const STUCK = 500_000;
+
+/** Returns the latest result of the orders or the page views. An old success doesn't count while newer requests are stuck. */
+export function outlookOf(
+  {
+    recent,
+    threads,
+    isScored,
+    failedOrders,
+    paidOrders,
+  }: Pick<Store, "recent" | "threads" | "isScored" | "failedOrders" | "paidOrders">,
+  isOrder: boolean,
+  time: number,
+): Visit["result"] | "waiting" | null {
+  // The line drains after the rush, and those last successes would hide that most orders failed.
+  if (isScored && isOrder && failedOrders > paidOrders) return "failed";
+  const results = recent.filter((visit) => visit.isOrder === isOrder).map((visit) => visit.result);
+  const countOf = (kind: Visit["result"]) => results.filter((one) => one === kind).length;
+  // In the final challenge's rush, the latest result would flash, so the most common one takes its place.
+  const result = (isScored ? results.toSorted((a, b) => countOf(a) - countOf(b)) : results).at(-1);
+  const waits = threads.flatMap((call) =>
+    call && (call.service !== "recs") === isOrder ? [time - call.began] : [],
+  );
+  if (!result) return waits.length > 0 ? "waiting" : null;
+  return result === "served" && waits.some((wait) => wait > STUCK) ? "waiting" : result;
+}
