@@ -4,6 +4,7 @@ import {
   At,
   Bubble,
   Chip,
+  Emblem,
   ExampleTag,
   EDGE,
   FAINT,
@@ -16,14 +17,14 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Button } from "../kit/Button.tsx";
-import { Usher } from "./parts/Checkout.tsx";
+import { Server, Usher } from "./parts/Checkout.tsx";
 import { Customer } from "./parts/Customer.tsx";
 import { requestsOf, type Path } from "./parts/sorting.ts";
 
 const BOX = "M-42 -14 H42 V24 H-42 Z";
 const SERVERS = [
-  { path: "/video", name: "Video\nserver", complaint: "I wanted a video!" },
-  { path: "/pay", name: "Payment\nserver", complaint: "I wanted to pay!" },
+  { path: "/video", name: "Video", emblem: "clapper-board", complaint: "I wanted a video!" },
+  { path: "/pay", name: "Payment", emblem: "credit-card", complaint: "I wanted to pay!" },
 ] as const;
 
 /** Draws one balancer's desk, which is 176 units wide and 290 high, below the origin. */
@@ -38,16 +39,24 @@ function Desk({ layer }: { readonly layer: 4 | 7 }) {
   const slip = canRead ? "I misread!" : "I had to guess!";
   const verdict = isPerfect ? (canRead ? "No guessing!" : "Pure luck!") : slip;
   const thought = canRead ? `It says ${next?.path}.` : "What’s inside?";
-  const xOf = (i: number) => 41 * (i - 1.5);
+  /** Returns where a customer stands, which is below the server that they were sent to. */
+  const xOf = (i: number) => {
+    const peers = sent.flatMap((path, n) => (path === sent[i] ? n : []));
+    const step = Math.min(36, 76 / peers.length);
+    return (sent[i] === "/video" ? -42 : 42) + step * (peers.indexOf(i) - (peers.length - 1) / 2);
+  };
   return (
     <>
       <Text y={15} text={`Layer ${layer}: ${canRead ? "slower" : "faster"}`} size={16} />
-      <At x={-52} y={112}>
-        <Usher size={66} mood={last?.isServed === false ? "worried" : "happy"} />
-        <Bubble y={-46} shift={32} text={next ? thought : verdict} size={13} />
+      <At x={-52} y={104}>
+        <Usher
+          size={62}
+          mood={last?.isServed === false ? "worried" : canRead || !next ? "happy" : "waiting"}
+        />
+        <Bubble y={-40} shift={32} text={next ? thought : verdict} size={13} />
       </At>
-      <At x={32} y={121}>
-        {next && canRead && <Customer name={next.name} y={-29} size={46} mood="happy" />}
+      <At x={32} y={111}>
+        {next && canRead && <Customer name={next.name} y={-28} size={42} mood="happy" />}
         {next ? (
           <>
             <path
@@ -58,68 +67,76 @@ function Desk({ layer }: { readonly layer: 4 | 7 }) {
             <Chip y={5} text={canRead ? next.path : "To: store"} size={13} />
           </>
         ) : (
-          <Chip
-            y={-6}
-            text={`${served} of ${requests.length}\nserved`}
-            hue={isPerfect ? "good" : "bad"}
-            look="solid"
-            size={16}
-          />
+          <>
+            <Text
+              y={-27}
+              text={`${served} of ${requests.length} served`}
+              hue={isPerfect ? "good" : "bad"}
+              size={14}
+            />
+            <At y={2}>
+              <Button
+                label={`Layer ${layer}: Try again`}
+                width={88}
+                height={34}
+                onPress={() => {
+                  setRound(round + 1);
+                  setSent([]);
+                }}
+              >
+                <Text text="Try again" size={13} />
+              </Button>
+            </At>
+          </>
         )}
       </At>
       <rect
         x={-82}
-        y={145}
+        y={135}
         width={164}
         height={8}
         rx={3}
         strokeWidth={1.6}
         style={{ fill: SCENERY.wood, stroke: EDGE }}
       />
-      {next ? (
-        SERVERS.map(({ path, name }, i) => (
+      {SERVERS.map(({ path, name, emblem }, i) => {
+        const server = (
+          <>
+            <At x={-14} y={-9}>
+              <Server id="s3" size={36} isHidden={false} isSwamped={false} />
+            </At>
+            <Emblem name={emblem} x={19} y={-8} size={27} />
+            <Text y={20} text={name} size={13} />
+          </>
+        );
+        return (
           <At key={path} x={84 * (i - 0.5)} y={181}>
-            <Button
-              label={`Layer ${layer}: ${name.replace("\n", " ")}`}
-              width={78}
-              height={42}
-              onPress={() => setSent([...sent, path])}
-            >
-              <Text text={name} size={13} />
-            </Button>
+            {next ? (
+              <Button
+                label={`Layer ${layer}: ${name} server`}
+                width={78}
+                height={62}
+                onPress={() => setSent([...sent, path])}
+              >
+                {server}
+              </Button>
+            ) : (
+              server
+            )}
           </At>
-        ))
-      ) : (
-        <At y={181}>
-          <Button
-            label={`Layer ${layer}: Try again`}
-            width={110}
-            height={42}
-            onPress={() => {
-              setRound(round + 1);
-              setSent([]);
-            }}
-          >
-            <Text text="Try again" size={13} />
-          </Button>
-        </At>
-      )}
-      {requests.map(({ name, isServed }, i) => (
-        <At key={name} x={xOf(i)} y={262} opacity={isServed === null ? 0.45 : 1}>
-          <Customer
-            name={name}
-            size={42}
-            mood={isServed === null ? "neutral" : isServed ? "happy" : "sad"}
-          />
-          {isServed !== null && (
-            <Mark kind={isServed ? "check" : "cross"} x={11} y={14} size={16} />
-          )}
+        );
+      })}
+      {!last && <Text y={232} text="Pick a server." hue="blue" size={13} />}
+      {requests.slice(0, sent.length).map(({ name, isServed }, i) => (
+        <At key={name} x={xOf(i)} y={268}>
+          <Customer name={name} size={38} mood={isServed ? "happy" : "sad"} />
+          <Mark kind={isServed ? "check" : "cross"} y={13} size={14} />
         </At>
       ))}
       {last && (
         <Bubble
           x={xOf(sent.length - 1)}
-          y={242}
+          y={251}
           shift={-xOf(sent.length - 1) * (last.isServed ? 0.3 : 0.7)}
           text={
             last.isServed ? "Thanks!" : SERVERS.find(({ path }) => path === last.path)!.complaint

@@ -16,7 +16,6 @@ import {
   Mark,
   Person,
   SCENERY,
-  SURFACE,
   Text,
   tint,
   Token,
@@ -30,9 +29,10 @@ import { Backlog } from "./parts/Backlog.tsx";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Complaint } from "./parts/Complaint.tsx";
 import { Walker } from "./parts/Customer.tsx";
+import { Gauge } from "./parts/Gauge.tsx";
 import { Lever, useLever } from "./parts/Lever.tsx";
 import { Message } from "./parts/Message.tsx";
-import { servedBy, strandedAt } from "./parts/outcomes.ts";
+import { comparedCount, servedBy, strandedAt } from "./parts/outcomes.ts";
 import { PRICE, Receipt } from "./parts/Receipt.tsx";
 import { Awning, Rope } from "./parts/Shopfront.tsx";
 import { Sign } from "./parts/Sign.tsx";
@@ -64,12 +64,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const isExpecting = (id: string) =>
     messages.some((one) => one.to === id && one.fate === "flying" && isCustomer(one));
   /** Returns the count on a server's sign. A short picture has no signs, because it omits the requests in flight. */
-  const countOf = ({ id, count, seen }: Counter, i: number): string | null => {
+  const countOf = (counter: Counter, i: number): string | null => {
     if (!isTall) return null;
-    // A sign keeps the count that the balancer compared until the new customer joins the line.
+    const chosen = deciding ? undefined : counters[picked]?.id;
     if (algorithm === "two-choices")
-      return isSampled(i) ? `${isExpecting(id) ? seen : count}` : "?";
-    return algorithm === "least-connections" ? `${count}` : null;
+      return isSampled(i) ? `${comparedCount(counter, chosen, messages)}` : "?";
+    return algorithm === "least-connections" ? `${counter.count}` : null;
   };
   const row = (height - top - 8) / counters.length;
   const yOf = (i: number) => top + (i + 0.5) * row;
@@ -113,13 +113,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     );
   const isCalm = !isLab && !load && !deciding;
   const overcharged = charges?.[1] && payer;
+  const out = counters.filter(({ isOut }) => isOut);
+  const showsCheck = ({ from, to }: Traveler) =>
+    out.length === 0 ||
+    (!hasResponse && !charges?.[0] && (isLab || out.some(({ id }) => id === from || id === to)));
   const shown = messages.filter(
     (one) =>
       isTall &&
       // A customer who was charged twice stays at the checkout to complain.
       !(overcharged && one.label === `For ${overcharged}`) &&
-      (isCustomer(one) ||
-        !((hasResponse || charges?.[0]) && counters.some(({ isOut }) => isOut))) &&
+      (isCustomer(one) || showsCheck(one)) &&
       // The balancer can't see what is in flight, except for the customer in front of it.
       !(deciding && one.from !== "c1") &&
       // Steady traffic would pile up at the door, which has room for one customer.
@@ -216,6 +219,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       </At>
     );
   };
+  const total = counters.reduce((sum, { length }) => sum + length, 0);
   // The load only distracts from a slow server or a crashed balancer.
   const hasGauge =
     load > 0 && !isChallenge && !isDown("lb") && counters.every(({ speed }) => speed === 1);
@@ -323,7 +327,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
                 size={isWide ? 16 : 13}
               />
             )}
-            {isWide && !hasWires && servedAt(counter) && (
+            {isWide && !hasWires && servedAt(counter) && !isWalking(servedAt(counter)!) && (
               <At x={front - 134}>
                 <Walker name={servedAt(counter)!} size={30} mood="happy" isServed />
               </At>
@@ -387,20 +391,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       )}
       {isTall && hasGauge && !isLab && !isForChild && !lever && !charges && (
         <At x={isWide ? 12 : 4} y={height - 22}>
-          <Explained as="Load: the traffic, compared with the store’s full capacity">
-            <Text
-              x={0.75 * usher}
-              y={-13}
-              text={`${Math.round(100 * load)}% load`}
-              size={isWide ? 18 : 13}
-            />
-          </Explained>
-          <rect width={1.5 * usher} height={12} rx={3} style={{ fill: SURFACE, stroke: EDGE }} />
-          <rect
-            width={1.5 * usher * Math.min(1, load)}
-            height={12}
-            rx={3}
-            style={{ fill: color("blue") }}
+          <Gauge
+            load={load}
+            total={isWide && algorithm === "random" ? total : null}
+            width={1.5 * usher}
+            size={isWide ? 18 : 13}
           />
         </At>
       )}
@@ -480,7 +475,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               />
             </Explained>
           )}
-          {isSampled(i) && <Emblem name="eyes" x={0.6 * size} size={0.6 * size} />}
+          {isSampled(i) && <Emblem name="eyes" x={0.7 * size} size={0.6 * size} />}
         </At>
       ))}
       {isDown("lb") && isTall && !isLab && (

@@ -180,6 +180,9 @@ export function Checkout({
   const hasNames = !isBusy && height > 52 && step >= 44;
   const hasSpeed = speed < 1 && height > 40 && !isHidden && !isLost;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
+  // A dense crowd stands in two rows, because one row would hide the faces.
+  const isPacked = isSwamped && height > 52 && step < 16;
+  const person = Math.min((hasNames ? 0.8 : 0.88) * size, isPacked ? height / 2 - 5 : size);
   const moodAt = (i: number): Mood =>
     isLost || i > 5
       ? "sad"
@@ -287,11 +290,15 @@ export function Checkout({
         {line
           .map((name, i) => (
             // Names repeat, so a long line can have the same one twice.
-            <At key={line.indexOf(name) < i ? i : name} x={front - i * step}>
+            <At
+              key={line.indexOf(name) < i ? i : name}
+              x={front - i * step}
+              y={isPacked ? (0.5 - (i % 2)) * person : 0}
+            >
               <Customer
                 name={name}
                 y={hasNames ? -7 : 0}
-                size={(hasNames ? 0.8 : 0.88) * size}
+                size={person}
                 mood={isHidden ? "neutral" : moodAt(i)}
               />
               {hasNames && <Text y={0.4 * size + 2} text={name} size={13} />}

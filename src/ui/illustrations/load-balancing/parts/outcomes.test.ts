@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { servedBy, strandedAt } from "./outcomes.ts";
+import { comparedCount, servedBy, strandedAt } from "./outcomes.ts";
 
 test("the credit goes to the server that responded, not to the one that was picked last", () => {
   const messages = [
@@ -18,4 +18,11 @@ test("a customer is stranded only until the balancer resends the lost request", 
   expect(strandedAt({ id: "s2", open: ["Hana"] }, messages)).toBe("Hana");
   expect(strandedAt({ id: "s2", open: [] }, messages)).toBeUndefined();
   expect(strandedAt({ id: "s3", open: ["Hana"] }, messages)).toBeUndefined();
+});
+
+test("the server that wasn’t picked keeps its compared count until the customer arrives", () => {
+  const other = { count: 1, seen: 2 };
+  const request = { from: "lb", to: "s3", label: "From Hana" };
+  expect(comparedCount(other, "s3", [{ ...request, fate: "flying" }])).toBe(2);
+  expect(comparedCount(other, "s3", [{ ...request, fate: "arrived" }])).toBe(1);
 });

@@ -23,3 +23,11 @@ export const strandedAt = (
       (one) => one.fate === "lost" && [one.from, one.to].includes(id) && nameOn(one) === name,
     ),
   );
+
+/** Returns the count on a compared server's sign. Both signs keep the compared counts while the picked server's customer walks. */
+export const comparedCount = (
+  { count, seen }: { readonly count: number; readonly seen: number },
+  picked: string | undefined,
+  messages: readonly Hop[],
+): number =>
+  messages.some((one) => one.to === picked && one.fate === "flying" && nameOn(one)) ? seen : count;
