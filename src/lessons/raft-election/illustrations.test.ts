@@ -62,3 +62,13 @@ test("a leader is marked as deposed only just after it steps down", () => {
     null,
   ]);
 });
+
+test("a leader counts only the copies that it has heard about", () => {
+  expect(hall("tour", "5-two-leaders", 5.2).servers[2]!.copies).toBe(2);
+  expect(hall("tour", "8-a-deaf-leader", 6.32).servers[2]!.copies).toBe(1);
+});
+
+test("the outage lasts as long as the narration says", () => {
+  const { from, to } = hall("outage", "7-back-with-a-higher-term", 10.03).outage!;
+  expect(((to! - from) / 1e6).toFixed(1)).toBe("1.7");
+});

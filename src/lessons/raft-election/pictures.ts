@@ -30,6 +30,8 @@ export interface Server {
   /** The vote that is on its disk. */
   readonly savedVote: NodeId | null;
   readonly commitIndex: number;
+  /** How many servers it knows to have its last entry, if it's a leader and that entry is a booking. */
+  readonly copies?: number;
   /** The votes that it has counted, if it ran in its current term. */
   readonly ballots: readonly NodeId[];
   /** When its election timer expires, if that's running. */
@@ -53,9 +55,14 @@ export interface Race extends Cluster {
   readonly wait?: { readonly from: Micros; readonly to: Micros | null };
 }
 
+interface Outage {
+  readonly from: Micros;
+  readonly to: Micros | null;
+}
+
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
-  readonly front: "ballots" | "majorities" | "logs" | "tour";
+  readonly front: "ballots" | "majorities" | "logs" | "tour" | "poll";
   /** The candidates whose links an exercise offers. */
   readonly rivals?: readonly NodeId[];
   /** The servers that sit closest to Alice. */
@@ -70,6 +77,8 @@ export interface Hall extends Cluster {
   readonly erased?: Erased;
   /** The server that has just lost its crown to a higher term, if the scene points that out. */
   readonly deposed?: NodeId | undefined;
+  /** When the cluster last lost its leader and when it got a new one, if the scene points that out. */
+  readonly outage?: Outage;
 }
 
 function serverIn(node: NodeState): Server {
@@ -88,7 +97,16 @@ function serverIn(node: NodeState): Server {
     });
   const hasRun =
     node.stateName === "leader" || (votedFor === id && node.stateName !== "preCandidate");
+  const last = log.at(-1);
+  const copies =
+    raft && node.stateName === "leader" && last?.city
+      ? 1 +
+        Object.entries(raft.matchIndex).filter(
+          ([peer, index]) => peer !== id && index >= last.index,
+        ).length
+      : undefined;
   return {
+    ...(copies !== undefined && { copies }),
     ...{ id, role: raft ? node.stateName : "down", term: currentTerm, vote: votedFor, log },
     savedVote: (node.disk as Partial<RaftDisk>).votedFor ?? null,
     commitIndex: raft?.commitIndex ?? 0,
@@ -132,13 +150,14 @@ const TITLES: Readonly<Record<Hall["front"], string>> = {
   majorities: "Two majorities of five",
   logs: "What’s in each log?",
   tour: "Where is everyone going?",
+  poll: "Is an election worth starting?",
 };
 
 const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  focus: Pick<Hall, "rivals" | "first" | "erased" | "deposed"> = {},
+  focus: Pick<Hall, "rivals" | "first" | "erased" | "deposed" | "outage"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
@@ -176,6 +195,19 @@ const raceToScale: VisualMetric<NonNullable<Race["wait"]>> = {
   figure: (wait, world) => raceOf({ ...clusterIn(world), wait }),
 };
 
+const outage: VisualMetric<Outage> = {
+  id: "outage",
+  current: true,
+  start: () => ({ from: 0, to: null }),
+  observe(last, _, world) {
+    const isVacant = serversOf(world).every((node) => !raftOf(node) || node.stateName !== "leader");
+    if (isVacant === (last.to === null)) return last;
+    return isVacant ? { from: world.time, to: null } : { ...last, to: world.time };
+  },
+  read: () => [],
+  figure: (last, world) => hallOf(world, "ballots", null, { outage: last }),
+};
+
 /** Scene 5 seats C and D on Alice's side of the wall, and they stay there after it's gone. */
 const SPLIT = { first: ["n3", "n4"] };
 
@@ -211,6 +243,8 @@ export const pictures = [
   clusterMetric("comparison", "raft-election/comparison", "Whose log is more up to date?"),
   figureMetric("rivals", (world) => hallOf(world, "ballots", null, { rivals: ["n2", "n4"] })),
   figureMetric("split-hall", (world) => hallOf(world, "ballots", null, SPLIT)),
+  figureMetric("poll", (world) => hallOf(world, "poll")),
+  outage,
   tourOf("tour"),
   tourMetric("split-tour", (world, tour, erased) =>
     hallOf(world, "tour", tour.show, { ...SPLIT, erased, deposed: deposedIn(world, tour, erased) }),

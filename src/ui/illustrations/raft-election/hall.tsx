@@ -28,10 +28,12 @@ import { withOneRoundTrip } from "./parts/bookings.ts";
 import { hueOfCampaign } from "./parts/campaign.ts";
 import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
 import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
+import { Copies } from "./parts/Copies.tsx";
 import { Duplicates } from "./parts/Duplicates.tsx";
 import { Eyes } from "./parts/Eyes.tsx";
 import { watchedBy } from "./parts/gaze.ts";
 import { Mail } from "./parts/Mail.tsx";
+import { Poll } from "./parts/Poll.tsx";
 import { alarmOn, remarkOn, type Remark } from "./parts/remark.ts";
 
 const ALICE = { type: "node", id: "c1" } as const;
@@ -59,6 +61,10 @@ interface SeatProps {
   readonly isBehind: boolean;
   /** Whether the server displays its latest booking. */
   readonly hasCity: boolean;
+  /** Whether the server displays its vote. */
+  readonly hasVote: boolean;
+  /** Whether a leader displays its count of a booking's copies. */
+  readonly hasCopies: boolean;
   /** Whether the server's role is written below it. */
   readonly hasRole: boolean;
   /** The last city that was overwritten in its log. */
@@ -92,19 +98,19 @@ function Seat({
   timeout,
   isBehind,
   hasCity,
+  hasVote,
+  hasCopies,
   hasRole,
   erased,
   isRival,
   isDeposed,
 }: SeatProps) {
-  const { isForChild, isLab, you, isCut, nodeOf } = useEnvironment();
+  const { isForChild, you, isCut, nodeOf } = useEnvironment();
   const { id, role, term, vote } = server;
   const { xOf, top, tall, body, isWide, arc, seated } = layout;
   const size = isWide ? 16 : 13;
   const hue = isRival ? "bad" : role === "candidate" ? hueOfCampaign(id) : ROLE_HUES[role];
   const city = cityOf(server);
-  // The tour is about bookings, so it leaves out the votes.
-  const hasVote = isLab || !hasCity;
   const lines = 1 + Number(hasVote) + Number(hasCity) + Number(arc > 0);
   // A vote gets a plate if there's room for one.
   const Vote = vote !== null && !isBehind && arc > 0 && lines < 4 ? Chip : Text;
@@ -151,7 +157,7 @@ function Seat({
               text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
               hue={isBehind ? "gray" : "ink"}
               look={isBehind ? "soft" : "solid"}
-              size={arc > 0 ? size : 13}
+              size={arc === 0 ? 13 : isWide && !isForChild && lines === 2 ? 24 : size}
             />
           </Explained>
         )}
@@ -184,6 +190,11 @@ function Seat({
               </Explained>
             )}
             {you === id && <Text y={yOf(lines - 1) - 4} text={status} hue={hue} size={size} />}
+            {hasCopies && server.copies !== undefined && (
+              <At y={yOf(lines - 1)}>
+                <Copies count={server.copies} layout={layout} />
+              </At>
+            )}
             {left !== null && (
               <At y={yOf(lines - 1)}>
                 <Explained
@@ -252,7 +263,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   const layout = layOut(facts, width, height, isCut, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
-  const { front } = facts;
+  const { front, outage } = facts;
   // final-challenge.md turns off the randomness that can double a timeout.
   const longest = facts.longest / (isChallenge ? 2 : 1);
   const isHeard = (id: string): boolean =>
@@ -269,7 +280,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
   );
   const props = { facts, layout, known, isDeciding: deciding !== null };
-  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour }[front];
+  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour, poll: null }[
+    front
+  ];
   const cheat = front === "ballots" ? doubleVoter(known) : undefined;
   // A candidate's own box is in front of it, so its label goes between the boxes.
   const runners = runnersIn(known).map(({ id }) => id);
@@ -278,7 +291,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const hasMail = arc > 0 && front !== "majorities";
   // A lesson's ballot boxes aren't about bookings, and its logs already show them.
   const hasCity =
-    arc > 0 && (isLab || front === "tour") && seated.some((one) => cityOf(one) !== null);
+    arc > 0 &&
+    (isLab || front === "tour" || front === "poll") &&
+    seated.some((one) => cityOf(one) !== null);
+  // Votes would distract from bookings and logs, unless the learner is the voter.
+  const hasVote = isLab || (!hasCity && (front !== "logs" || you !== null));
   const person = isWide ? 72 : 46;
   const waitingSince = nodeOf("c1")?.waitingSince?.[0];
   const isAstray = isGearAstray(facts);
@@ -359,6 +376,8 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           layout={layout}
           sight={sightOf(server.id)}
           hasCity={hasCity}
+          hasVote={hasVote}
+          hasCopies={hasCity && front === "tour" && !isLab && you === null}
           hasRole={hasMail}
           erased={facts.erased?.[server.id]}
           isDeposed={deciding === null && facts.deposed === server.id}
@@ -380,7 +399,18 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           }
         />
       ))}
-      <Front {...props} />
+      {Front ? <Front {...props} /> : <Poll layout={layout} messages={messages} />}
+      {outage && (
+        <Chip
+          x={width - (isWide ? 40 : 8)}
+          y={(floor + height) / 2}
+          anchor="end"
+          text={`leaderless\nfor ${(((outage.to ?? time) - outage.from) / 1e6).toFixed(1)} s`}
+          hue="bad"
+          look="solid"
+          size={isWide ? 22 : 13}
+        />
+      )}
       {isAstray && hasMail && !isLab && !isForChild && <Duplicates {...props} />}
       {cheat !== undefined && (
         <Chip

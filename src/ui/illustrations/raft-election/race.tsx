@@ -22,6 +22,7 @@ import {
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
+import { Eyes } from "./parts/Eyes.tsx";
 import { roleOf } from "./parts/layout.ts";
 import { remarkOn, type Remark } from "./parts/remark.ts";
 import { Results } from "./parts/Results.tsx";
@@ -71,7 +72,12 @@ function Runner({ id, hue, size, swing }: RunnerProps) {
       {isForChild ? (
         <Head id={id} y={-0.2 * half} size={0.8 * size} />
       ) : (
-        <Text y={-0.26 * half} text={id} size={Math.max(13, 0.46 * size)} />
+        <Text y={-0.26 * half} text={id} size={Math.min(21, Math.max(13, 0.46 * size))} />
+      )}
+      {!isForChild && size >= 45 && (
+        <At y={-0.26 * half} scale={size / 78}>
+          <Eyes y={0} isWide gaze={1} mood={hue === "gray" ? "asleep" : "calm"} />
+        </At>
       )}
     </>
   );
@@ -150,10 +156,13 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Race>) {
     wait?.to &&
     wait.to - wait.from <= GOAL.wait &&
     servers.every(({ term }) => term <= GOAL.elections);
+  const complaint = servers.some(({ term }) => term > GOAL.elections)
+    ? "What a mess!"
+    : "Too slow!";
   const verdict: Remark | null = isOnTarget
     ? { text: "Just right!", mood: "happy" }
-    : wait?.to && isForChild
-      ? { text: "Not quite …", mood: "worried" }
+    : wait?.to
+      ? { text: isForChild ? "Not quite …" : complaint, mood: "worried" }
       : null;
   const remark = isToScale ? verdict : remarkOn(servers, false);
   const bubble = { x: 0.36 * top, side: "right", size: isWide ? 16 : 13 } as const;

@@ -207,7 +207,7 @@ export function Majorities({ layout, known }: FrontProps) {
   );
 }
 
-/** Draws the end of each log, from the top down. The last entry is outlined, because voters compare that one. */
+/** Draws the end of each log, from the top down. The last entry is outlined, because voters compare that one, and a missed booking is marked. */
 export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: FrontProps) {
   const row = (height - floor - 8) / Math.max(3, ...known.map(({ log }) => log.length));
   const size = isWide ? 16 : 13;
@@ -215,7 +215,26 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
     known.some(({ log }) =>
       log.some((one) => one.index === index && one.term === term && one.city !== city),
     );
-  return known.flatMap(({ id, log, role, commitIndex }) =>
+  const gaps = known.flatMap(({ id, log }) => {
+    const missed = known
+      .flatMap((other) => other.log.filter(({ index }) => index <= other.commitIndex))
+      .find(({ index, city }) => city !== null && index > (log.at(-1)?.index ?? 0));
+    const line = Math.max(1, log.length);
+    return missed && line < 3 ? (
+      <Chip
+        key={`${id} gap`}
+        x={xOf(id)}
+        y={floor + 5 + (line + 0.5) * row}
+        text={`no ${missed.city}${isWide ? "!" : ""}`}
+        hue="bad"
+        look="solid"
+        size={size}
+      />
+    ) : (
+      []
+    );
+  });
+  const entries = known.flatMap(({ id, log, role, commitIndex }) =>
     log.length === 0 ? (
       <Text
         key={id}
@@ -276,6 +295,7 @@ export function Logs({ layout: { xOf, floor, height, body, isWide }, known }: Fr
       ))
     ),
   );
+  return [...entries, ...gaps];
 }
 
 const CITIES = {
