@@ -24,7 +24,7 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Gates } from "./parts/Gates.tsx";
+import { Gates, SenderName } from "./parts/Gates.tsx";
 import { Handset, moodOf } from "./parts/Handset.tsx";
 import { Balloon, entryWidth, hueFor, keyOf, Stamp } from "./parts/Messages.tsx";
 import { Stickers, stickersOn } from "./parts/Stickers.tsx";
@@ -428,7 +428,7 @@ function Picture(given: Props) {
     .filter((one) => all.facts.isLab ?? !isRepeat(one, all.facts));
   const props = { ...all, messages };
   const { facts, height, deciding } = props;
-  const { xOf, top, phone: width, size } = placesOf(props);
+  const { xOf, top, phone: width, size, isLarge } = placesOf(props);
   const checks = isForChild ? null : facts.checks;
   const last = facts.phones.at(-1)!;
   const tall = height - top - (isChallenge ? 15 : 7);
@@ -456,22 +456,13 @@ function Picture(given: Props) {
                   : moodAmong(facts.phones, phone)
               }
             />
-            {/* On a phone, a passing message would cover this name. */}
-            {checks && phone !== last && all.width > 500 && (
-              <Chip
-                y={-12}
-                text={phone.status === "up" ? phone.id : `${phone.id}: ${phone.status}`}
-                hue={phone.status === "up" ? hueFor(phone.id) : "gray"}
-                look="solid"
-                size={13}
-              />
-            )}
             {(!checks || phone === last) && (
               <Handset
                 phone={phone}
                 isHidden={deciding !== null && deciding !== phone.id}
                 isAlone={deciding === null && eatsAlone(facts.phones, phone)}
                 hasStamps={facts.hasStamps}
+                isMagnified={Boolean(checks)}
                 hasTray={facts.hasStamps || facts.isLab === true}
                 width={width}
                 height={tall}
@@ -487,6 +478,11 @@ function Picture(given: Props) {
             style={{ fill: SCENERY.sun, opacity: 0.6 }}
           />
           <Gates phone={last} checks={checks} width={xOf(1) - xOf(0) + width + 2} height={tall} />
+          {facts.phones.slice(0, -1).map((phone, i) => (
+            <At key={phone.id} x={xOf(i) - xOf(0) + width / 2}>
+              <SenderName phone={phone} isLarge={isLarge} />
+            </At>
+          ))}
         </At>
       )}
       {facts.reports ? <Reports {...props} /> : !facts.isLab && <Losses {...props} />}

@@ -12,7 +12,8 @@ import {
 } from "../kit/index.ts";
 import { Balloon } from "./parts/Messages.tsx";
 
-const READERS = 20;
+/** Half of the readers fill whole columns at both sizes. */
+const READERS = 16;
 const FRIENDS = 5;
 
 const percent = (share: number) => `${Math.round(100 * share)}%`;

@@ -6,6 +6,7 @@ import {
   At,
   Chip,
   ExampleTag,
+  Machine,
   Panel,
   Person,
   SCENERY,
@@ -40,6 +41,19 @@ function outcomeOf(order: readonly Idea[]) {
   return { chat, isDone, dinner, isCausal: !chat.some(({ isEarly }) => isEarly) };
 }
 
+/** Returns the current goal, or what's wrong with a finished attempt at it. */
+function taskFor(goal: number, order: readonly Idea[]): string {
+  const { isDone, dinner, isCausal } = outcomeOf(order);
+  if (!isDone)
+    return goal === 0
+      ? "Goal 1 of 2: pizza for all, in causal order"
+      : "Goal 2 of 2: violate causal order";
+  if (goal === 0) return `${isCausal ? "That’s noodles" : "That’s not causal"}. Try another order.`;
+  return dinner === "pizza"
+    ? "✓ Pizza! Now violate causal order."
+    : "Still causal. Try another order.";
+}
+
 function Picture({ width, height }: PictureProps<null>) {
   const [order, setOrder] = useState<readonly Idea[]>([]);
   const [goal, setGoal] = useState(0);
@@ -49,12 +63,10 @@ function Picture({ width, height }: PictureProps<null>) {
   const isWide = width > 500;
   const [size, font, top, phone] = isWide ? [58, 18, 208, 184] : [40, 13, 164, 114];
   const desk = isWide ? { y: 46, height: 76 } : { y: 38, height: 58 };
-  const task =
-    goal === 1
-      ? "✓ Now goal 2: same chats, but not causal"
-      : isDone
-        ? `${isCausal ? "That’s noodles" : "That’s not causal"}. Try another order.`
-        : "Goal 1 of 2: pizza for all, in causal order";
+  const task = taskFor(goal, order);
+  // A wide desk has room for the server on its left.
+  const left = isWide ? 120 : 0;
+  const room = width - left;
   const number = (idea: Idea) => setOrder(order.includes(idea) ? [idea] : [...order, idea]);
   return (
     <>
@@ -71,24 +83,29 @@ function Picture({ width, height }: PictureProps<null>) {
         size={font}
       />
       <Panel x={6} width={width - 12} {...desk} />
+      {isWide && (
+        <Machine id="Sequencer" x={72} y={desk.y + desk.height / 2} width={108} height={60}>
+          <Text text={isDone ? "All sent" : `Next: #${order.length + 1}`} size={17} />
+        </Machine>
+      )}
       {IDEAS.map((idea, i) => (
-        <At key={idea.text} x={width * (0.5 + 0.31 * (i - 1))} y={desk.y + desk.height / 2}>
+        <At key={idea.text} x={left + room * (0.5 + 0.31 * (i - 1))} y={desk.y + desk.height / 2}>
           <Pressable label={`Number “${idea.text}”`} onPress={() => number(idea)}>
             <Balloon
-              width={0.28 * width}
+              width={0.28 * room}
               height={desk.height - 16}
               hue={hueFor(idea.sender)}
               side={-1}
             />
             <Chip
-              x={-0.09 * width}
+              x={-0.09 * room}
               text={`#${order.indexOf(idea) + 1 || "?"}`}
               hue={hueFor(idea.sender)}
               look={order.includes(idea) ? "solid" : "open"}
               size={font}
             />
             <Text
-              x={0.048 * width}
+              x={0.048 * room}
               text={`${idea.sender}’s ${idea.nth}:\n${idea.text}`}
               size={font}
             />

@@ -112,41 +112,52 @@ function Picture({ width, height }: PictureProps<null>) {
           />
         </g>
       ))}
-      {verdicts.map(({ name, holds, text }, i) => (
-        <At key={name} x={0.8 * width} y={height * (0.13 + 0.255 * i)}>
-          <Panel
-            x={-0.18 * width}
-            y={0}
-            width={0.36 * width}
-            height={0.23 * height}
-            hue={holds ? "good" : "gray"}
-          />
+      {verdicts.slice(goal, goal + 2).map(({ name, holds, text }, i) => {
+        const isWanted = i === 0;
+        const isMet = holds === isWanted;
+        const hue = isMet ? "good" : "gray";
+        return (
+          <At key={name} x={0.8 * width} y={height * (0.13 + 0.38 * i)}>
+            <Panel x={-0.18 * width} y={0} width={0.36 * width} height={0.36 * height} hue={hue} />
+            <Chip
+              y={0.06 * height}
+              text={`${isWanted ? "Keep" : "Violate"} ${name === "FIFO" ? name : name.toLowerCase()}`}
+              hue="ink"
+              look="solid"
+              size={font}
+            />
+            <Text
+              y={0.16 * height}
+              text={isMet ? "✓ Done" : "✗ Not yet"}
+              hue={isMet ? "good" : "bad"}
+              size={1.3 * font}
+            />
+            <Text y={0.27 * height} text={text} size={font} weight={500} />
+          </At>
+        );
+      })}
+      {/* Only the second goal compares this chat with the others. */}
+      {goal === 1 && (
+        <>
           <Text
-            y={0.05 * height}
-            text={`${holds ? "✓" : "✗"} ${name}`}
-            hue={holds ? "good" : "gray"}
-            size={1.3 * font}
+            x={8}
+            y={0.945 * height}
+            anchor="start"
+            text={width > 500 ? "Other phones" : "Others"}
+            size={Math.min(17, font)}
           />
-          <Text y={0.15 * height} text={text} size={font} weight={500} />
-        </At>
-      ))}
-      <Text
-        x={8}
-        y={0.945 * height}
-        anchor="start"
-        text={width > 500 ? "Other phones" : "Others"}
-        size={Math.min(17, font)}
-      />
-      {CHAT.map(({ sender, text }, i) => (
-        <Chip
-          key={text}
-          x={width * (width > 500 ? 0.28 + 0.2 * i : 0.26 + 0.208 * i)}
-          y={0.945 * height}
-          text={width > 500 ? `${i + 1}. ${text}` : text}
-          hue={hueFor(sender)}
-          size={Math.min(18, font)}
-        />
-      ))}
+          {CHAT.map(({ sender, text }, i) => (
+            <Chip
+              key={text}
+              x={width * (width > 500 ? 0.28 + 0.2 * i : 0.26 + 0.208 * i)}
+              y={0.945 * height}
+              text={width > 500 ? `${i + 1}. ${text}` : text}
+              hue={hueFor(sender)}
+              size={Math.min(18, font)}
+            />
+          ))}
+        </>
+      )}
       <Cheer when={isSolved} />
     </>
   );

@@ -13,8 +13,9 @@ import {
   Text,
   tint,
 } from "../../kit/index.ts";
-import { gatesPassedBy, othersIn, verdictsOn } from "./checkpoint.ts";
+import { decidingGateOf, gatesPassedBy, othersIn, verdictsOn } from "./checkpoint.ts";
 import { Balloon, hueFor, Stamp } from "./Messages.tsx";
+import { Needs } from "./Needs.tsx";
 
 const RULES = [
   { wide: "Is it the\nsender’s\nnext one?", narrow: "Is it\nnext?" },
@@ -55,10 +56,12 @@ interface RoadProps {
   readonly isLarge: boolean;
 }
 
-/** Draws a message on its road, which the gates divide into thirds. The thirds without the message explain the gates. */
+/** Draws a message on its road, which the gates divide into thirds. Only the deciding gate is explained. */
 function Road({ check, own, rules, width, height, isLarge }: RoadProps) {
   const { sender, text, vector, state, failing } = check;
   const passed = gatesPassedBy(check);
+  const verdicts = verdictsOn(check, own);
+  const deciding = decidingGateOf(check);
   const yOf = (third: number) => ((third + 0.5) * height) / 3;
   const [long, tall] = isLarge ? [116, 58] : [66, 42];
   return (
@@ -71,31 +74,22 @@ function Road({ check, own, rules, width, height, isLarge }: RoadProps) {
         rx={8}
         style={{ fill: tint(state === "held" ? "gray" : "good", 0.1) }}
       />
-      {verdictsOn(check, own)
-        .slice(0, rules)
-        .map(({ isShut, reason }, i) => (
-          <g key={i}>
-            <At y={yOf(i + 0.5)}>
-              <Explained
-                as={
-                  isShut
-                    ? "Closed gate: the message fails this rule"
-                    : "Open gate: the message passes this rule"
-                }
-              >
-                <Gate isShut={isShut} width={width} />
-              </Explained>
-            </At>
-            <Text
-              y={i < passed ? yOf(i) + (isLarge ? 10 : 4) : yOf(i + 1) - (isLarge ? 8 : 2)}
-              text={isLarge ? reason.replace(/([,.]) /, "$1\n") : reason}
-              max={width - (isLarge ? 4 : 10)}
-              size={isLarge ? (width > 170 ? 19 : 16) : 13}
-              weight={isShut ? 750 : 550}
-              hue={isShut ? "bad" : "good"}
-            />
-          </g>
-        ))}
+      {verdicts.slice(0, rules).map(({ isShut }, i) => (
+        <At key={i} y={yOf(i + 0.5)}>
+          <Explained
+            as={
+              isShut
+                ? "Closed gate: the message fails this rule"
+                : "Open gate: the message passes this rule"
+            }
+          >
+            <Gate isShut={isShut} width={width} />
+          </Explained>
+        </At>
+      ))}
+      <At y={yOf(deciding < passed ? deciding : deciding + 1) + (isLarge ? 0 : 2)}>
+        <Needs verdict={verdicts[deciding]} isLarge={isLarge} />
+      </At>
       <At y={yOf(passed) + (isLarge ? 5 : 3)}>
         <Balloon width={long} height={tall} hue={hueFor(sender)} side={-1} />
         <Text
@@ -119,6 +113,25 @@ interface GatesProps {
   readonly checks: readonly Check[];
   readonly width: number;
   readonly height: number;
+}
+
+/** Names a sender who stands behind the checkpoint. On a phone, the name sits below the passing messages. */
+export function SenderName({
+  phone: { id, status },
+  isLarge,
+}: {
+  readonly phone: Phone;
+  readonly isLarge: boolean;
+}) {
+  return (
+    <Chip
+      y={isLarge ? -12 : 4}
+      text={status === "up" ? id : `${id}: ${status}`}
+      hue={status === "up" ? hueFor(id) : "gray"}
+      look="solid"
+      size={13}
+    />
+  );
 }
 
 /** Draws the checkpoint from its top left corner. Rule 2 appears once a message has a cause from someone else. */
@@ -179,7 +192,7 @@ export function Gates({ phone, checks, width, height }: GatesProps) {
         <Chip
           x={width / 2 + 2}
           y={-9}
-          text={`Inside ${phone.id}’s phone`}
+          text={`Inside ${phone.id}’s queue`}
           hue={hueFor(phone.id)}
           look="solid"
           size={14}

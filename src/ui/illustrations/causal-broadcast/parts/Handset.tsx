@@ -7,6 +7,7 @@ import {
   color,
   EDGE,
   Explained,
+  Head,
   Mark,
   SCENERY,
   SURFACE,
@@ -75,6 +76,8 @@ interface HandsetProps {
   readonly hasTray: boolean;
   /** Blanks the screen, for a phone that the learner can't see. */
   readonly isHidden?: boolean;
+  /** Whether a close-up of the queue already shows the timestamps. */
+  readonly isMagnified?: boolean;
   /** Whether everyone else picked the other restaurant. */
   readonly isAlone?: boolean;
   readonly width: number;
@@ -173,13 +176,15 @@ export function Handset(props: HandsetProps) {
   const isLarge = width > 150;
   const [row, size, tray] = isLarge ? [36, 16, 88] : [24, 13, 68];
   const hasVector = hasStamps && !isForChild && !isHidden && vector !== null;
-  const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0);
+  // The chat about tickets introduces the vector, and it's short enough to leave room for a face above each count.
+  const faceRow = hasVector && !dinner && !isLab ? (isLarge ? 32 : 22) : 0;
+  const top = (isLarge ? 32 : 24) + (hasVector ? row - 2 : 0) + faceRow;
   // A full chat has tighter rows, so that it ends above the tray.
   const chatRow = Math.min(
     row,
     (height - (hasTray || isLarge ? tray + 10 : tray) - top) / chat.length,
   );
-  const cell = isLarge ? 25 : 18;
+  const cell = isLarge ? (faceRow > 0 ? 30 : 25) : 18;
   const stampWidth = 3 * entryWidth(vector ?? { [id]: 0 }, cell);
   const hasLabel = stampWidth < 0.62 * width;
   // In a role-play, finding the gaps is the learner's job.
@@ -211,7 +216,7 @@ export function Handset(props: HandsetProps) {
       />
       {isHidden && <Mark kind="unknown" y={height / 2} size={2 * size} />}
       {hasVector && (
-        <At x={hasLabel ? (isLarge ? 20 : 18) : 0} y={top - row / 2 + 1}>
+        <At x={hasLabel ? (isLarge ? 20 : 18) : 0} y={top - row / 2 + (faceRow > 0 ? -1 : 1)}>
           <Explained as="Vector: how many messages this phone has shown from Ann, Bob, and Cat">
             {hasLabel && (
               <Text
@@ -223,6 +228,17 @@ export function Handset(props: HandsetProps) {
             )}
             <Stamp vector={vector} cell={cell} circled={missing} />
           </Explained>
+          {faceRow > 0 &&
+            Object.keys(vector).map((member, i) => (
+              <Head
+                key={member}
+                id={member}
+                mood="neutral"
+                x={((i - 1) * stampWidth) / 3}
+                y={-cell - 2}
+                size={cell - (isLarge ? 5 : 1)}
+              />
+            ))}
         </At>
       )}
       {you === id && chat.length === 0 && <Text y={top + row} text="Your chat" size={13} />}
@@ -322,7 +338,12 @@ export function Handset(props: HandsetProps) {
       ) : (
         hasTray && (
           <At y={height - tray - 7}>
-            <Tray {...props} height={tray} missing={missing} />
+            <Tray
+              {...props}
+              hasStamps={hasStamps && !props.isMagnified}
+              height={tray}
+              missing={missing}
+            />
             {you === id && (
               <Clickable
                 subject={{ type: "choice", label: "Hold it back" }}

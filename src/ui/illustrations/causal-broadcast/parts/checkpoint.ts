@@ -5,33 +5,33 @@ import type { Check, Line } from "../../../../protocols/causal-broadcast/phones.
 export const othersIn = ({ sender, vector }: Line): string[] =>
   Object.keys(vector).filter((id) => id !== sender && vector[id]! > 0);
 
-/** Returns the verdicts of rule 1 and rule 2, given the receiver's vector. */
+/** Returns the verdicts of rule 1 and rule 2. Each one names a member and the messages from them that must come first. */
 export function verdictsOn(check: Check, own: Line["vector"]) {
-  const { sender, vector, failing, state } = check;
-  const isEarly = failing.includes(sender);
+  const { sender, vector, failing } = check;
   const others = othersIn(check);
   const other = others.find((id) => failing.includes(id)) ?? others[0];
-  const isBlocked = other !== undefined && failing.includes(other);
-  const name = `${sender}’s #${vector[sender]}`;
+  const verdictFor = (from: string, count: number) => ({
+    isShut: failing.includes(from),
+    from,
+    needs: Array.from({ length: count }, (_, i) => ({
+      number: i + 1,
+      isSeen: i < (own[from] ?? 0),
+    })),
+  });
   return [
-    {
-      isShut: isEarly,
-      reason: isEarly
-        ? `${name}, but #${(own[sender] ?? 0) + 1} is next`
-        : `${name} ${state === "delivered" ? "was" : "is"} next`,
-    },
-    {
-      isShut: isBlocked,
-      reason:
-        other === undefined
-          ? "Needs nothing else"
-          : `Needs ${vector[other]} from ${other}. Cat has ${own[other] ?? 0}.`,
-    },
-  ];
+    verdictFor(sender, (vector[sender] ?? 1) - 1),
+    other === undefined
+      ? { isShut: false, from: sender, needs: [] }
+      : verdictFor(other, vector[other] ?? 0),
+  ] as const;
 }
 
-/** Returns how many gates a message has passed. A ready one is still at the last gate that could have stopped it. */
-export function gatesPassedBy(check: Check): number {
-  if (check.state === "delivered") return 2;
-  return check.failing.includes(check.sender) || othersIn(check).length === 0 ? 0 : 1;
-}
+export type Verdict = ReturnType<typeof verdictsOn>[number];
+
+/** Returns the gate that stops a message, or else the last one that could have stopped it. */
+export const decidingGateOf = (check: Check): 0 | 1 =>
+  check.failing.includes(check.sender) || othersIn(check).length === 0 ? 0 : 1;
+
+/** Returns how many gates a message has passed. A ready one is still at its deciding gate. */
+export const gatesPassedBy = (check: Check): number =>
+  check.state === "delivered" ? 2 : decidingGateOf(check);
