@@ -11,8 +11,8 @@ const factsAt = (run: string, seconds: number, id: string) =>
 
 test("only the miner that found the block has a hash below the target", () => {
   const winners = (seconds: number) =>
-    factsAt("2-nobody-in-charge", seconds, "lottery").miners.filter(({ tickets }) =>
-      tickets.some(({ hash }) => Number(hash) < 100),
+    factsAt("2-nobody-in-charge", seconds, "lottery").miners.filter(
+      ({ ticket }) => ticket !== null && Number(ticket.hash) < 100,
     );
   expect(winners(1.4)).toEqual([]);
   expect(winners(1.56)).toMatchObject([{ id: "m5", hasWon: true }]);

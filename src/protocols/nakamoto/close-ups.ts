@@ -107,7 +107,7 @@ export interface Risks {
 }
 
 const RISKS: Risks = {
-  rows: [10, 30].map((share) => ({
+  rows: [10, 20, 30, 40, 50].map((share) => ({
     share,
     risks: [1, 3, 6].map((confirmations) => ({
       confirmations,

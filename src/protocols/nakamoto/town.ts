@@ -31,8 +31,8 @@ export interface Miner {
   readonly lacks: readonly string[];
   /** Whether it has a payment that is waiting to go into a block. */
   readonly hasPayment: boolean;
-  /** Its latest tries, oldest first, in the lottery's picture. */
-  readonly tickets: readonly { readonly nonce: number; readonly hash: string }[];
+  /** Its latest try, in the lottery's picture. The nonce counts the tries before it. */
+  readonly ticket: { readonly nonce: number; readonly hash: string } | null;
   /** Whether its last ticket won. A winner stays in view until the other miners have its block. */
   readonly hasWon: boolean;
 }
@@ -81,8 +81,6 @@ const attackers = nodeSelectors(ATTACKER);
 const MAX_MINERS = 5;
 /** How long one hash would take with all of the hash power, in µs. */
 const HASH_TIME = 1.6 * MILLISECOND;
-/** How many tries ago each of a miner's tickets was drawn. */
-const AGES = [5, 4, 3, 2, 1, 0];
 
 function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolean): Miner[] {
   const lowest = Math.min(...miners.contexts(world).map(({ chain }) => heightOf(chain)));
@@ -97,13 +95,10 @@ function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolea
     const hasWon = tip?.miner === id && tip.height > lowest;
     total += 100 * share;
     const draw = () => {
-      const contents = hasWon ? tip.id : chain.tip + id;
-      const last = hasWon ? winningTicket(tip).nonce : Math.floor((world.time * share) / HASH_TIME);
-      return AGES.filter((age) => age <= last).map((age) =>
-        hasWon
-          ? { nonce: last - age, hash: hashOf(contents, last - age) }
-          : losingTicket(contents, last - age),
-      );
+      if (!hasWon)
+        return losingTicket(chain.tip + id, Math.floor((world.time * share) / HASH_TIME));
+      const { nonce } = winningTicket(tip);
+      return { nonce, hash: hashOf(tip.id, nonce) };
     };
     return {
       id,
@@ -115,7 +110,7 @@ function minersIn(world: World, blocks: readonly TreeBlock[], hasTickets: boolea
         block.height === 0 || chain.blocks[block.id] ? [] : block.id,
       ),
       hasPayment: peer?.pool.some(({ coin }) => !spendingOf(chain, coin)) ?? false,
-      tickets: hasTickets ? draw() : [],
+      ticket: hasTickets ? draw() : null,
       hasWon,
     };
   });

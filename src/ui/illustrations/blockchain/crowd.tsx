@@ -39,7 +39,7 @@ function countsAfter(blocks: number, { lead, share }: Race): number[] {
 }
 
 function Picture({ facts, width, height }: PictureProps<Race>) {
-  const [index, setIndex] = useState(1);
+  const [index, setIndex] = useState(0);
   const counts = countsAfter(BLOCKS[index]!, facts);
   const size = width > 500 ? 18 : 13;
   const tread = (width - 16) / LEADS.length;

@@ -149,6 +149,16 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={isSlow ? "bad" : "good"}
         text={isSlow ? `${interval} s to pay?\nI’ll walk.` : "Paying is\nquick!"}
       />
+      {["Miner", "Customer"].map((text, i) => (
+        <Text
+          key={text}
+          x={i === 0 ? 10 + body / 2 : width - 10 - body / 2}
+          y={street + body / 2 + 13}
+          text={text}
+          size={isWide ? 15 : 13}
+          weight={500}
+        />
+      ))}
       <Text x={14} y={0.91 * height} anchor="start" size={size} text={`Difficulty ${difficulty}`} />
       <Thumb
         dial={createDial("Difficulty", DIFFICULTIES, [difficulty, setDifficulty], (k) => `${k}×`)}

@@ -80,7 +80,7 @@ function Picture({ facts, width, height }: PictureProps<Race>) {
         x={12}
         y={12 + 1.4 * font}
         anchor="start"
-        text={`Chance of ever gaining one step:\nq / p = ${share} / ${100 - share} = ${ratio}`}
+        text={`Chance of ever gaining one step:\nq / p = ${ratio} ≈ ${percentOf({ lead: 0, share })}`}
         hue="lime"
         size={font}
       />

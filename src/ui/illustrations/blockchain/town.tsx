@@ -29,11 +29,13 @@ import { Chain } from "./parts/Chain.tsx";
 import { Day, Election, Lottery } from "./parts/Contests.tsx";
 import { HashPower } from "./parts/HashPower.tsx";
 import { NARROW, NARROW_LAB, WIDE, WIDE_LAB, type Layout } from "./parts/layout.ts";
+import { machinesOf } from "./parts/machines.ts";
 import { endingOf, remarkOn } from "./parts/moods.ts";
 import { OpenBlocks } from "./parts/OpenBlocks.tsx";
 import { Partition } from "./parts/Partition.tsx";
 import { Pile } from "./parts/Pile.tsx";
 import { blamed, Cube, hueFor } from "./parts/Props.tsx";
+import { Rack } from "./parts/Rack.tsx";
 import { isAtRisk, isRobbed } from "./parts/risk.ts";
 import { Trade } from "./parts/Trade.tsx";
 import { Eclipse } from "./parts/Eclipse.tsx";
@@ -47,7 +49,10 @@ function Rig({
   layout: { rig, scale },
   isUnknown,
   isShopRobbed,
+  machines,
 }: {
+  /** The number of running machines, which replaces the percentage in the final challenge. */
+  readonly machines: number | null;
   readonly isShopRobbed: boolean;
   /** The learner can't see another miner's ledger during a decision. */
   readonly isUnknown: boolean;
@@ -69,6 +74,7 @@ function Rig({
   const knockout = isPlanning && !isOffline && actionOn({ type: "node", id }) && when;
   // A machine wears a child's face on its corner, where it would cover the next miner on a phone.
   const isBare = isForChild && scale < 1;
+  const power = machines === null ? `${share}%` : `${machines} machines`;
   const cube = isUnknown ? (
     <Text text="?" hue="gray" size={20} />
   ) : (
@@ -82,6 +88,11 @@ function Rig({
     <g>
       {scale === 1 && !isForChild && status !== "crashed" && (
         <Emblem name="pick" y={-height / 2 - 12} size={22 + 0.6 * share} />
+      )}
+      {machines !== null && scale === 1 && !isForChild && (
+        <At x={width / 2 + 26} y={height / 2}>
+          <Rack count={machines} hue={hueOf(ink)} />
+        </At>
       )}
       {isBare ? (
         <Clickable subject={{ type: "node", id }} x={-23} y={-40} width={46} height={76}>
@@ -106,7 +117,7 @@ function Rig({
           </At>
         </Machine>
       )}
-      {hasPayment && you === null && !isLab && (
+      {hasPayment && you === null && !isLab && machines === null && (
         <Explained
           as="Pending payment: this miner will put it in its next block"
           forChild="Little coin: a payment to write down"
@@ -120,11 +131,15 @@ function Rig({
         <Explained
           as={
             status !== "crashed" &&
-            !isPlanning &&
+            machines === null &&
             "Hash power: this miner’s share of all the computing speed"
           }
         >
-          <Text y={below} text={isOffline ? "offline" : `${share}%`} size={13} />
+          <Text
+            y={below}
+            text={status === "crashed" && (isOffline || machines !== null) ? "offline" : power}
+            size={13}
+          />
           {knockout && <Text y={below + 16} text={knockout} hue="blue" size={13} />}
         </Explained>
       )}
@@ -280,8 +295,9 @@ function Picture(picture: PictureProps<Town>) {
         xs.has(from) &&
         xs.has(to),
     );
-  const running = miners.filter(({ id }) => nodeOf(id)?.status !== "crashed");
-  const power = running.reduce((sum, { share }) => sum + share, facts.customerShare);
+  const rivals = miners
+    .filter(({ id }) => nodeOf(id)?.status !== "crashed")
+    .reduce((sum, { share }) => sum + machinesOf(share, facts.customerShare), 0);
   // The headline would hide the customer's secret branch as it flies over the shop.
   const isPublishing =
     !links &&
@@ -322,6 +338,7 @@ function Picture(picture: PictureProps<Town>) {
           )}
           <Rig
             miner={miner}
+            machines={day ? machinesOf(miner.share, facts.customerShare) : null}
             layout={layout}
             isShopRobbed={isRobbed(facts)}
             isUnknown={deciding !== null && deciding !== miner.id}
@@ -359,11 +376,11 @@ function Picture(picture: PictureProps<Town>) {
             weight={500}
           />
         )}
-      {day && !isPlanning && running.length < miners.length && (
+      {day && !isPlanning && (
         <Text
           x={4 + mines / 2}
           y={height - (isWide ? 12 : 8)}
-          text={`${isWide ? "You now have" : "You:"} ${Math.round((100 * facts.customerShare) / power)}% of the running hash power`}
+          text={`${rivals} machines against your ${machinesOf(facts.customerShare, facts.customerShare)}`}
           hue="blue"
           size={font}
         />

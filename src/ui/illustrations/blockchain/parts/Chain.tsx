@@ -15,7 +15,7 @@ import { Confirmations } from "./Confirmations.tsx";
 import { leadOf } from "./lead.ts";
 import { customerMood } from "./moods.ts";
 import { Cube, hueFor } from "./Props.tsx";
-import { isAtRisk, isRobbed } from "./risk.ts";
+import { isAtRisk, isOvertaken, isRobbed } from "./risk.ts";
 
 type Block = Town["blocks"][number];
 
@@ -131,6 +131,8 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
     0,
     ...facts.blocks.flatMap(({ state, height }) => (state ? [] : height)),
   );
+  const shopTop =
+    facts.blocks.find(({ followers }) => followers.includes(facts.shop))?.height ?? publicTop;
   /** This many empty columns keep a short chain in the middle of the sky. */
   const indent = Math.max(0, columns - top - 1) / 2;
   const placeOf = ({ id, height }: Block) => ({
@@ -168,7 +170,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       : facts.confirming.flatMap((id) => facts.blocks.filter((block) => block.id === id));
   const labelOf = (ids: readonly string[]): string => {
     if (isLab) return ids.join(" ");
-    if (deciding !== null) return ids.includes(deciding) ? "You" : "";
+    if (deciding !== null) return ids.includes(deciding) ? "you’re\nhere" : "";
     if (ids.length > facts.miners.length) return "all\nagree";
     // The shop has no part in a miner's role-play.
     return ids
@@ -210,9 +212,19 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
         const isSecret = state === "open";
         // The attacker's long name has to clear the label of her payment.
         const hasRoom = block.by !== facts.customer || pitch > 95;
+        // Mallory's branch keeps its label once it's published, until someone follows it.
+        const isIgnored =
+          !isLab &&
+          !state &&
+          deciding === null &&
+          block.by === facts.customer &&
+          followers.every((one) => one === facts.customer) &&
+          shown.every(({ parent }) => parent !== id);
         const after = isSecret
           ? `secret${isLab ? "" : `,\n${leadOf(height - publicTop)}`}`
-          : labelOf(followers.filter((one) => one !== facts.customer));
+          : isIgnored
+            ? `public,\n${leadOf(height - shopTop)}`
+            : labelOf(followers.filter((one) => one !== facts.customer));
         const font = largest > 40 ? 16 : 13;
         const room = width - placeOf(block).x - 0.67 * size - 12;
         const heading = "chosen by";
@@ -250,8 +262,8 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
             {block.conflict && <Mark kind="cross" x={size / 2} y={-size / 2} />}
             {isLast(block) && (after !== "" || state === "gone") && (
               <Explained
-                as={!state && "Followers: the nodes whose ledger ends with this block"}
-                forChild={!state && "Label: who has this book"}
+                as={!state && !isIgnored && "Branch label: who follows this branch"}
+                forChild={!state && !isIgnored && "Label: who has this book"}
               >
                 <Text
                   x={0.67 * size + (isLab ? 6 : 8)}
@@ -274,7 +286,7 @@ export function Chain({ facts, width, heights, largest, deciding }: ChainProps) 
       <Confirmations
         places={confirming.filter((block) => shown.includes(block)).map(placeOf)}
         size={size}
-        isAtRisk={isAtRisk(facts.blocks)}
+        isAtRisk={isAtRisk(facts.blocks) || isOvertaken(facts.blocks, facts.customer, shopTop)}
         hasCount={
           (isRoomy || (isPeaceful && width > 500)) &&
           confirming.every(

@@ -28,54 +28,69 @@ interface ContestProps {
   readonly height: number;
 }
 
-/** A miner's stack has one ticket for this much hash power, in percent. */
-const SHARE_PER_TICKET = 5;
+/** Each layer of a miner's pile stands for this many losing tickets, until the pile reaches the top of the sky. */
+const [TICKETS_PER_LAYER, MOST_LAYERS] = [20, 15];
 
-/** Draws each miner's latest tickets above it, and the rule that picks the winner. */
+/** Returns the outline of a ticket, given half of its width and half of its height. */
+const outlineOf = (half: number, low: number): string =>
+  `M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`;
+
+/** Draws each miner's latest ticket under its pile of losing ones, and the rule that picks the winner. */
 export function Lottery({ facts: { miners }, xs, width, height }: ContestProps) {
   const { isForChild } = useEnvironment();
   const isWide = width > 500;
   const [half, row, font] = isWide ? [40, 45, 19] : [22, 29, 13];
+  const layer = isWide ? 11 : 7.5;
   const winner = miners.find(({ hasWon }) => hasWon);
   return (
     <>
-      {miners.map(({ id, tickets, hasWon, share }) =>
-        tickets
-          .toReversed()
-          .slice(0, Math.max(1, Math.floor(share / SHARE_PER_TICKET)))
-          .map(({ nonce, hash }, age) => {
-            const isWinner = hasWon && age === 0;
-            const [hue, low] = [isWinner ? "good" : "gray", row / 2 - 2] as const;
-            return (
-              <At key={`${id} ${age}`} x={xs.get(id)!} y={height - 8 - row * (age + 0.5)}>
-                <Explained as="Ticket: the hash that came out of one try">
-                  <path
-                    opacity={age > 0 ? 0.35 : 1}
-                    d={`M${-half} ${-low} H${half} V-4 a4 4 0 0 0 0 8 V${low} H${-half} V4 a4 4 0 0 0 0 -8 Z`}
-                    strokeWidth={isWinner ? (isWide ? 3.5 : 2) : 1.2}
-                    style={{ fill: isWinner ? tint(hue, 0.25) : SCENERY.paper, stroke: color(hue) }}
-                  />
-                  {isWide && age === 0 && (
-                    <Text
-                      y={-11}
-                      text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
-                      hue="gray"
-                      size={13}
-                      weight={500}
-                    />
-                  )}
-                  <Text
-                    y={isWide && age === 0 ? 10 : 0}
-                    weight={age > 0 ? 500 : 680}
-                    text={hash}
-                    hue={age > 0 ? hue : undefined}
-                    size={font}
-                  />
-                </Explained>
-              </At>
-            );
-          }),
-      )}
+      {miners.map(({ id, ticket, hasWon, ink }) => {
+        if (ticket === null) return null;
+        const { nonce, hash } = ticket;
+        const layers = Math.min(MOST_LAYERS, Math.ceil(nonce / TICKETS_PER_LAYER));
+        const heightOf = (i: number) => -row / 2 - 12 - layer * i;
+        return (
+          <At key={id} x={xs.get(id)!} y={height - 8 - row / 2}>
+            {Array.from({ length: layers }, (_, i) => (
+              <path
+                key={i}
+                transform={`translate(${((i * 3) % 5) - 2} ${heightOf(i)}) rotate(${2 * ((i * 7) % 5) - 4})`}
+                d={outlineOf(0.75 * half, isWide ? 9 : 6)}
+                strokeWidth={1.2}
+                style={{ fill: tint(hueOf(ink), 0.25), stroke: tint(hueOf(ink), 0.8) }}
+              />
+            ))}
+            {layers > 0 && id === miners[0]?.id && (
+              <Text
+                y={heightOf(layers) - 18}
+                text={isForChild ? "old\nrolls" : "losing\ntickets"}
+                size={isWide ? 15 : 13}
+                weight={500}
+              />
+            )}
+            <Explained as="Ticket: the hash that came out of the latest try">
+              <path
+                d={outlineOf(half, row / 2 - 2)}
+                strokeWidth={hasWon ? (isWide ? 3.5 : 2) : 1.2}
+                style={{
+                  fill: hasWon ? tint("good", 0.25) : SCENERY.paper,
+                  stroke: color(hasWon ? "good" : "gray"),
+                }}
+              />
+              {isWide && (
+                <Text
+                  y={-11}
+                  text={`${isForChild ? "roll" : "nonce"} ${nonce}`}
+                  hue="gray"
+                  size={13}
+                  weight={500}
+                />
+              )}
+              <Text y={isWide ? 10 : 0} weight={680} text={hash} size={font} />
+            </Explained>
+          </At>
+        );
+      })}
       <At x={0.82 * width} y={height / 2}>
         <Chip
           y={-0.28 * height}

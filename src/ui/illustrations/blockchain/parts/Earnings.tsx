@@ -21,7 +21,7 @@ export function Earnings({ width, height }: Record<"width" | "height", number>) 
     {
       plan: "Hides blocks",
       coins: earned,
-      text: `${earned}: ${isProfit ? "more!" : "fewer"}`,
+      text: `${earned} (${isProfit ? "+" : "−"}${Math.abs(earned - share)})`,
       isBest: isProfit,
     },
   ];

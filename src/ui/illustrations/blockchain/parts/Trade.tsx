@@ -5,46 +5,22 @@ import {
   At,
   Chip,
   Clickable,
-  EDGE,
   Emblem,
   Handle,
   Mark,
   Person,
   Text,
-  tint,
   Token,
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
 import { HashPower } from "./HashPower.tsx";
 import type { Layout } from "./layout.ts";
+import { machinesOf } from "./machines.ts";
 import { customerMood, shopMood } from "./moods.ts";
 import { Goods, Storefront } from "./Props.tsx";
+import { Rack } from "./Rack.tsx";
 import { isRobbed } from "./risk.ts";
-
-/** One machine per 7% gives each of the final challenge's choices its own height. */
-const machinesFor = (percent: number): number => Math.max(1, Math.floor(percent / 7));
-
-/** Draws the customer's machines, standing on the origin. */
-function Rack({ share }: { readonly share: number }) {
-  const count = machinesFor(share);
-  return (
-    <>
-      <Emblem name="pick" y={-17 * count - 12} size={22 + 0.4 * share} />
-      {Array.from({ length: count }, (_, i) => (
-        <g
-          key={i}
-          transform={`translate(0 ${-17 * (i + 1)})`}
-          strokeWidth={1.6}
-          style={{ fill: tint("lime", 0.5), stroke: EDGE }}
-        >
-          <rect x={-18} width={36} height={17} rx={3} />
-          <path d="M-11 8.5 h12 M10 8.5 h1" strokeWidth={2.4} />
-        </g>
-      ))}
-    </>
-  );
-}
 
 /** Draws the shop and its customer, each with the goods and the coin if it has them. */
 export function Trade({
@@ -66,6 +42,10 @@ export function Trade({
     sale === "unpaid" ||
     (!isSold && messages.some(({ label, fate }) => label === "Payment" && fate === "flying"));
   const floor = 40 * scale;
+  // Outside the final challenge, a machine is only a picture of about 7% of the hash power.
+  const machinesFor = (share: number): number =>
+    facts.day ? machinesOf(share, share) : Math.max(1, Math.floor(share / 7));
+  const machines = machinesFor(customerShare);
   const [goodsX, goodsY] = along(
     [layout.shop + 22 * scale, middle + 6 * scale],
     [layout.customer - 4 * scale, middle + 24 * scale],
@@ -116,7 +96,8 @@ export function Trade({
       <At x={layout.customer} y={middle}>
         {customerShare > 0 && !isForChild && (
           <At x={scale < 1 ? 19 : 48} y={floor - 4} scale={scale}>
-            <Rack share={customerShare} />
+            <Emblem name="pick" y={-17 * machines - 12} size={22 + 0.4 * customerShare} />
+            <Rack count={machines} hue="lime" />
           </At>
         )}
         {facts.links || customerShare > 0 ? (
@@ -139,11 +120,18 @@ export function Trade({
             at={(share) => [scale < 1 ? 19 : 48, floor - 4 - 17 * scale * machinesFor(100 * share)]}
           />
         )}
-        <Text y={floor + 15} text={customer} size={13} />
+        <Text y={floor + 15} text={facts.day ? "You" : customer} size={13} />
         {isForChild ? (
           <HashPower share={customerShare} y={floor + 28} columns={scale < 1 ? 4 : 11} />
         ) : (
-          customerShare > 0 && <Text y={floor + 31} text={`${customerShare}%`} size={13} />
+          customerShare > 0 && (
+            <Text
+              x={facts.day && scale < 1 ? -8 : 0}
+              y={floor + 31}
+              text={facts.day ? `${machines} machines` : `${customerShare}%`}
+              size={13}
+            />
+          )
         )}
       </At>
       {[

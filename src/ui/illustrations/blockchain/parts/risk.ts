@@ -9,3 +9,10 @@ export function isAtRisk(blocks: readonly Pick<Town["blocks"][number], "height" 
   const top = Math.max(0, ...blocks.map(({ height }) => height));
   return blocks.some(({ state, height }) => state === "open" && height === top);
 }
+
+/** Returns whether the attacker has a branch that's longer than the shop's, even if it's no longer secret. */
+export const isOvertaken = (
+  blocks: readonly Pick<Town["blocks"][number], "height" | "by">[],
+  attacker: string,
+  shopHeight: number,
+): boolean => blocks.some(({ by, height }) => by === attacker && height > shopHeight);
