@@ -47,8 +47,10 @@ function describeRound(
   { round, phase }: ChallengeState,
 ): string {
   const added = questions.filter(({ firstRound }) => phase === "planning" && firstRound === round);
-  const controls = added.map(({ label }) => `New control: ${label}.`);
-  return [`Round ${round + 1}: ${rounds[round]!.title}.`, ...controls].join(" ");
+  const controls = added.map(({ label }) => `New control: ${label}`);
+  return [`Round ${round + 1}: ${rounds[round]!.title}`, ...controls]
+    .map((sentence) => (/[?!]”?$/.test(sentence) ? sentence : `${sentence}.`))
+    .join(" ");
 }
 
 /** Scrolls to the picture or to the plan, which a phone can't show at the same time. */
