@@ -1,6 +1,6 @@
 /** Tests the facts that the illustrations draw at the lesson's decisive moments. */
 import { expect, test } from "vitest";
-import type { Lifetimes } from "../../protocols/caching/metrics.ts";
+import type { Crowd, Lifetimes } from "../../protocols/caching/metrics.ts";
 import { readPlots } from "../../sdk/view/read-metrics.ts";
 import { figureOf, metricValueOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
@@ -24,6 +24,9 @@ test.each([
   ["1-a-miss-and-a-hit", 1.15, "route", "route.4.type", "Set"],
   ["9-write-back", 1.52, "story", "0.menu", "soup"],
   ["9-write-through", 1.52, "story", "0.copy", "spaghetti"],
+  ["9-write-back", 1.505, "crash-strip", "kiosks.1.dish", "soup"],
+  ["9-write-through", 1.505, "crash-strip", "kiosks.1.dish", "spaghetti"],
+  ["9-write-through", 1.505, "crash-strip", "isWiped", true],
   ["9-write-back", 1, "cafeteria", "policy", "write-back"],
   ["6-you-are-the-cache", 1, "cafeteria", "onMiss", "lease"],
   ["5-a-stampede", 1, "crowd", "onMiss", "query"],
@@ -59,6 +62,16 @@ test.each([
 
 test("there is no cafeteria if it would leave out web servers", () => {
   expect(figureOf(play(scenario, "set servers 4", 0), "cafeteria")).toBeNull();
+});
+
+test.each([
+  ["6-single-flight", 1.08, false],
+  ["6-single-flight", 1.15, false],
+  ["6-single-flight", 1.26, true],
+  ["5-a-stampede", 1.26, false],
+])("%s at %d s: readers waited and then got a hit (%s)", (run, time, expected) => {
+  const { facts } = figureOf(play(scenario, `${run}.txt`, time), "crowd") as { facts: Crowd };
+  expect(facts.served.includes(true)).toBe(expected);
 });
 
 test("the stampede’s chart and picture count the same queries", () => {

@@ -14,7 +14,13 @@ import {
   type Position,
 } from "#sdk";
 import { cache } from "../../protocols/caching/cache.ts";
-import { cafeteria, numbered, orders, route } from "../../protocols/caching/cafeteria.ts";
+import {
+  cafeteria,
+  crashStrip,
+  numbered,
+  orders,
+  route,
+} from "../../protocols/caching/cafeteria.ts";
 import { waits } from "../../protocols/caching/close-ups.ts";
 import { evictGame, eviction, fullBoard } from "../../protocols/caching/eviction.ts";
 import { earlyRefresh, gap } from "../../protocols/caching/gap.ts";
@@ -166,6 +172,7 @@ export const scenario = lesson({
     route,
     numbered,
     orders,
+    crashStrip,
     crowd,
     noonRush,
     thousand,

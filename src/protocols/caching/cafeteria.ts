@@ -295,3 +295,13 @@ export const route = cafeteriaWith("route", ({ hops }) => ({ route: hops }));
 export const numbered = cafeteriaWith("numbered", ({ order }) => ({ order }));
 /** Draws the cafeteria with a count of the database's queries. */
 export const orders = cafeteriaWith("orders", ({ queries }) => ({ queries }));
+
+/** Draws the cafeteria in a short strip, for two runs in which the cache crashes. */
+export const crashStrip: VisualMetric<Notes> = {
+  ...cafeteria,
+  id: "crash-strip",
+  figure(notes, world) {
+    const picture = cafeteria.figure!(notes, world) as Illustration<Cafeteria> | null;
+    return picture && { ...picture, name: "caching/crash", title: "Is it still spaghetti day?" };
+  },
+};

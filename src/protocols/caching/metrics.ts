@@ -284,6 +284,8 @@ export interface Crowd extends Pick<Cafeteria, "policy" | "onMiss"> {
   readonly copy: string | null;
   readonly menu: string;
   readonly queries: number;
+  /** Whether each web server was told to wait and then got a hit, since the copy last expired. */
+  readonly served: readonly boolean[];
 }
 
 const CROWD = 100;
@@ -295,6 +297,7 @@ interface Rush {
   /** These are the times of the first of those queries. */
   readonly sent: readonly Micros[];
   readonly places: Readonly<Record<string, Crowd["places"][number]>>;
+  readonly served: readonly string[];
 }
 
 const moveTo =
@@ -314,16 +317,24 @@ const MOVES = {
 /** Draws the stampede for the lesson's scenes. */
 export const crowd = defineMetric<Rush>({
   id: "crowd",
-  start: () => ({ queries: null, sent: [], places: {} }),
+  start: () => ({ queries: null, sent: [], places: {}, served: [] }),
   on: {
-    log: { expired: (rush) => ({ ...rush, queries: 0, sent: [] }) },
+    log: { expired: (rush) => ({ ...rush, queries: 0, sent: [], served: [] }) },
     send: {
       Query: (rush, _, { time }) =>
         rush.queries === null
           ? rush
           : { ...rush, queries: rush.queries + 1, sent: [...rush.sent, time].slice(0, CROWD) },
     },
-    deliver: MOVES,
+    deliver: {
+      ...MOVES,
+      Hit(rush, message, event) {
+        const { node } = event;
+        const hasWaited = rush.queries !== null && rush.places[node] === "board";
+        const served = hasWaited ? [...rush.served, node].slice(-CROWD) : rush.served;
+        return MOVES.Hit(hasWaited ? { ...rush, served } : rush, message, event);
+      },
+    },
   },
   read: () => [],
   plots: ({ queries, sent }, { time }) => [
@@ -341,7 +352,7 @@ export const crowd = defineMetric<Rush>({
       ],
     },
   ],
-  figure({ queries, places }, world): Illustration<Crowd> {
+  figure({ queries, places, served }, world): Illustration<Crowd> {
     const copy = caches.getContext(caches.one(world))?.copy;
     const servers = nodeSelectors("client").all(world).slice(0, CROWD);
     return {
@@ -353,6 +364,7 @@ export const crowd = defineMetric<Rush>({
         copy: copy ? String(copy.value) : null,
         menu: dishOn(world.node("db").disk),
         queries: queries ?? 0,
+        served: servers.map(({ spec }) => served.includes(spec.id)),
         ...rulesIn(world.settings),
       },
     };
@@ -362,7 +374,7 @@ export const crowd = defineMetric<Rush>({
 /** Draws the crowd for the final challenge, which counts every query that reaches the database. */
 export const noonRush = defineMetric<Rush>({
   id: "rush",
-  start: () => ({ queries: 0, sent: [], places: {} }),
+  start: () => ({ queries: 0, sent: [], places: {}, served: [] }),
   on: {
     deliver: { ...MOVES, Query: (before) => ({ ...before, queries: (before.queries ?? 0) + 1 }) },
   },

@@ -353,13 +353,10 @@ function Picture(props: Props) {
         <Bubble x={kitchen.x - 2} y={box.top + 26} side="left" text={complaint} size={box.text} />
       )}
       {facts.route && facts.isDirty && isWide && (
-        <Text
-          x={width / 2}
-          y={floor - box.height / 2}
-          text={"not sent\nyet"}
-          hue="warning"
-          size={box.text}
-        />
+        <At x={width / 2} y={floor - box.height / 2}>
+          <Emblem name="hourglass-not-done" y={-26} size={54} />
+          <Text y={28} text={"not sent\nyet"} hue="warning" size={box.text} />
+        </At>
       )}
       {facts.route ? (
         <Route hops={facts.route} messages={messages} portOf={spotOf} isWide={isWide} />

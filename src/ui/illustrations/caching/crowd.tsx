@@ -20,17 +20,20 @@ import {
 } from "../kit/index.ts";
 import { Signs, TtlBar } from "./parts/Plan.tsx";
 import { Chalkboard, Dish, Flame, Hall, Kitchen, Slip, Ticket } from "./parts/Props.tsx";
+import { Rope } from "./parts/Rope.tsx";
 
 const MOODS = { hall: "happy", board: "neutral", kitchen: "worried" } as const;
 const SHIRTS = { board: "blue", kitchen: "purple" } as const;
 /** With more readers than this at the kitchen, it's drawn as swamped. */
 const SWAMPED = 20;
 const MOST_SLIPS = 100;
+/** The one reader who queries for everyone is drawn this many times as large as the others. */
+const HERO = 2.2;
 
 const inHall = (places: Crowd["places"]): number => places.filter((one) => one === "hall").length;
 
 function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) {
-  const { places, copy, menu, queries } = facts;
+  const { places, copy, menu, queries, served } = facts;
   const { nodeOf, dialFor, isForChild, isChallenge, isPlanning } = useEnvironment();
   const timer = nodeOf("cache")?.timers[0];
   const hasRope = dialFor("set servers") !== null;
@@ -42,7 +45,9 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
   const floor = isTall
     ? { x: margin, y: box.height + 52, width: width - 2 * margin }
     : { x: box.width + 12, y: 12, width: width - 2 * box.width - 24 };
-  const depth = height - floor.y - (hasRope ? 30 : 8);
+  // The plan's signs get a row of their own, in front of the crowd.
+  const signs = width > 500 ? 82 : 62;
+  const depth = height - floor.y - (hasRope ? 30 : isPlanning ? signs : 8);
   /** Returns how far a crowd reaches across the floor. A small one gets more room for each reader. */
   const edgeOf = (count: number) => 0.97 * floor.width * Math.sqrt((count + 2) / 102);
   const size = Math.min((floor.width / 13) * Math.sqrt(100 / places.length), depth / 6);
@@ -51,17 +56,27 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
     const columns = Math.ceil(places.filter((one) => one === place).length / 6);
     return columns && size * (0.85 + 0.66 * columns);
   };
-  const spans = { board: spanOf("board"), kitchen: spanOf("kitchen") };
+  const hasHero =
+    isTall && places.includes("board") && places.filter((one) => one === "kitchen").length === 1;
+  const spans = { board: spanOf("board"), kitchen: hasHero ? HERO * size : spanOf("kitchen") };
   const squeeze = Math.max(0, 1 - (spans.board + spans.kitchen) / floor.width);
   const counts = { hall: 0, board: 0, kitchen: 0 };
+  const lines = [0, 1, 2, 3, 4].map((row) => places.filter((_, k) => k % 5 === row));
+  const longest = Math.max(1, ...lines.map(inHall));
   const heads = places.map((place, i) => {
     const n = counts[place]++;
+    if (hasHero && place === "kitchen")
+      return {
+        place,
+        x: floor.x + floor.width - spans.kitchen / 2,
+        y: floor.y + 0.6 * HERO * size,
+      };
     // A mob is packed into columns from its own side, and everyone else makes room.
     const column = size * (0.6 + 0.66 * Math.floor(n / 6) + 0.3 * (n % 2));
-    // The readers who stay in the hall spread out along their row, so that no one hides a neighbor.
-    const line = places.filter((_, k) => k % 5 === i % 5);
-    const rank = inHall(line.slice(0, Math.floor(i / 5))) + 0.5;
-    const seat = (i % 5) + 5 * ((rank * line.length) / (inHall(line) || 1) - 0.5);
+    // The readers who stay in the hall gather in the middle of their row, and every row has the same spacing.
+    const line = lines[i % 5]!;
+    const rank = inHall(line.slice(0, Math.floor(i / 5))) + (longest - inHall(line) + 1) / 2;
+    const seat = (i % 5) + 5 * ((rank * lines[0]!.length) / longest - 0.5);
     const x = {
       hall: spans.board + (edgeOf(places.length) * squeeze * (seat + 3)) / (places.length + 7),
       board: column,
@@ -79,7 +94,10 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
   const ropeAt = (count: number) => [floor.x + edgeOf(count), floor.y + depth / 2] as const;
   const reader = isForChild ? "kid" : "web server";
   const isSwamped = counts.kitchen > SWAMPED;
-  const holder = counts.board > 0 && isTall && heads.find(({ place }) => place === "kitchen");
+  const holder = hasHero && heads.find(({ place }) => place === "kitchen");
+  const isStory = isTall && !isChallenge && !hasRope;
+  const waited = isStory ? served.filter(Boolean).length : 0;
+  const answered = isStory && isSwamped ? queries - counts.kitchen : 0;
   const dish = Math.min(0.4 * box.width, 0.55 * box.height);
   const label = {
     y: box.y + box.height + (isTall ? 19 : 14),
@@ -131,6 +149,15 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
           size={20}
         />
       )}
+      {waited > 0 && width > 500 && (
+        <Bubble
+          x={width - margin - box.width - 2}
+          y={box.height / 2}
+          side="left"
+          text={"That was\neasy!"}
+          size={20}
+        />
+      )}
       {(["board", "kitchen"] as const).map(
         (place) =>
           counts[place] > 1 && (
@@ -160,8 +187,8 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
           x={x}
           y={y}
           look={i}
-          shirt={place === "hall" ? undefined : SHIRTS[place]}
-          size={size}
+          shirt={place !== "hall" ? SHIRTS[place] : isStory && served[i] ? SHIRTS.board : undefined}
+          size={hasHero && place === "kitchen" ? HERO * size : size}
           mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
         />
       ))}
@@ -182,7 +209,24 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
           </Explained>
         );
       })}
-      {holder && <Ticket x={holder.x - 6} y={holder.y + 0.5 * size + 16} />}
+      {holder && (
+        <At x={holder.x} y={holder.y + 0.62 * HERO * size + 8} scale={width > 500 ? 1.5 : 1}>
+          <Ticket />
+        </At>
+      )}
+      {counts.board === 0 && waited + answered > 0 && (
+        <Chip
+          x={margin}
+          anchor="start"
+          {...label}
+          text={
+            waited === 0
+              ? `${answered} answered so far`
+              : `${waited} waited, then ${isForChild ? "read it" : "got a hit"}`
+          }
+          hue={waited === 0 ? "gray" : SHIRTS.board}
+        />
+      )}
       {counts.board > 0 && (
         <Chip
           x={margin + box.width / 2}
@@ -205,14 +249,10 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
       <At x={margin + 12} y={box.y + box.height - label.size - 6}>
         <TtlBar width={box.width - 32} size={width > 500 ? 17 : 13} />
       </At>
-      {isPlanning && <Signs facts={facts} width={width} y={floor.y + depth / 2} />}
+      {isPlanning && <Signs facts={facts} width={width} y={height - signs / 2} />}
       {hasRope && (
         <>
-          <path
-            d={`M${ropeAt(places.length)[0]} ${floor.y} v${depth}`}
-            strokeWidth={4}
-            style={{ stroke: color("brown") }}
-          />
+          <Rope x={ropeAt(places.length)[0]} y={floor.y} depth={depth} />
           <Chip
             x={width / 2}
             y={label.y}

@@ -19,6 +19,7 @@ import { Button } from "../kit/Button.tsx";
 import { Chalkboard, Dish, Hall } from "./parts/Props.tsx";
 import { DISHES, GOAL, missesOfLru, ROUNDS, serve, type Game } from "./parts/serve.ts";
 
+const NAMES = { Mon: "Monday", Tue: "Tuesday", Wed: "Wednesday", Thu: "Thursday", Fri: "Friday" };
 const VERDICTS = {
   repeats: { won: "You matched\nLRU!", lost: "LRU did\nbetter." },
   loop: { won: "You beat\nLRU!", lost: "Who comes\nback last?" },
@@ -122,7 +123,7 @@ function Student({
 }) {
   const wanted = game.reads[game.next];
   const isGood = wanted ? wanted !== game.evicted : game.misses.length <= GOAL;
-  const request = isGood ? `What’s for\nlunch ${wanted}?` : `You just\nerased ${wanted}!`;
+  const request = wanted && (isGood ? `${NAMES[wanted]}’s\nmenu?` : `You just\nerased ${wanted}!`);
   const verdict = VERDICTS[isLoop ? "loop" : "repeats"][isGood ? "won" : "lost"];
   const prop = { x: 0.42 * size, y: -0.3 * size, size: 0.8 * size };
   return (
@@ -136,7 +137,7 @@ function Student({
       />
       <Bubble
         y={-1.35 * size}
-        text={wanted ? request : verdict}
+        text={request ?? verdict}
         size={text}
         hue={isGood ? undefined : "bad"}
       />

@@ -18,7 +18,7 @@ function answersIn(steps: readonly Step[]): (string | undefined)[] {
 }
 
 function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>) {
-  const [names, size] = width > 500 ? [110, 16] : [72, 13];
+  const [names, size] = [72, 13];
   const answers = answersIn(steps);
   const rows: [string, Hue][] = [
     ["cache", "green"],
@@ -40,7 +40,7 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
         const answer = answers[i];
         return (
           <At key={i} x={names + column * (i + 0.5)}>
-            <Text y={20} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={Math.min(14, size)} />
+            <Text y={20} text={`${i + 1}. ${by}\n${VERBS[kind]}`} size={size} />
             {verdict && (
               <rect
                 x={3 - column / 2}
@@ -60,8 +60,7 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
             {verdict === "stale" && <Flies y={board} size={dish} />}
             {verdict && verdict !== "stale" && (
               <Chip
-                x={copy && width > 500 ? 44 : 0}
-                y={board + (copy ? (width > 500 ? 19 - row / 2 : row / 2 - 13) : 0)}
+                y={board + (copy ? row / 2 - 13 : 0)}
                 text={verdict}
                 hue={HUES[verdict]}
                 look="solid"
@@ -80,7 +79,6 @@ function Picture({ facts: steps, width, height }: PictureProps<readonly Step[]>)
 
 export default {
   sizes: [
-    [720, 190],
     [360, 170],
     [360, 140],
   ],

@@ -2,7 +2,7 @@
 import { color, Explained, WHITE } from "../../kit/index.ts";
 import { missesAmong } from "./misses.ts";
 
-const [COLUMNS, ROWS] = [50, 20];
+const [COLUMNS, ROWS] = [40, 25];
 
 /** Draws a small dot for each hit and a large one for each miss. The origin is the grid's center. */
 export function Tally({ misses, width, height }: Record<"misses" | "width" | "height", number>) {
@@ -17,6 +17,7 @@ export function Tally({ misses, width, height }: Record<"misses" | "width" | "he
         d={dots.join(" ")}
         strokeWidth={dot}
         strokeLinecap="round"
+        strokeOpacity={0.6}
         style={{ stroke: color("good") }}
       />
       {missesAmong(dots.length, misses).map((read) => (
@@ -24,8 +25,8 @@ export function Tally({ misses, width, height }: Record<"misses" | "width" | "he
           <circle
             cx={xOf(read)}
             cy={yOf(read)}
-            r={1.3 * dot}
-            strokeWidth={0.3 * dot}
+            r={Math.max(3.6, 0.72 * across)}
+            strokeWidth={1.2}
             style={{ fill: color("purple"), stroke: WHITE }}
           />
         </Explained>
