@@ -57,6 +57,16 @@ test("each lock is held until the coordinator is back", () => {
   });
 });
 
+test.each([
+  ["6-time-out", 2_200_000],
+  ["6-wait", expect.toSatisfy((time: number) => time > 3_000_000)],
+])("in %s, the picture has the partition and the end of the bakery’s lock", (run, to) => {
+  const partition = { from: 1_320_000, to: 3_000_000 };
+  const facts = factsAt(run, 4.2, "waiting");
+  expect(facts).toMatchObject({ locked: { p1: { to: 1_400_000 }, p2: { from: 1_200_000, to } } });
+  expect(facts).toHaveProperty("cutOff", { p2: partition, p3: partition });
+});
+
 test("the street remembers a crash after the restart", () => {
   expect(factsAt("3-a-yes-binds", 2, "street")).toMatchObject({ crashed: ["p3"] });
 });

@@ -47,6 +47,7 @@ import { participantsOf } from "../../protocols/two-phase-commit/selectors.ts";
 import { examples, labStreet, street, twoWorlds } from "../../protocols/two-phase-commit/street.ts";
 import { lockTimes, rounds } from "../../protocols/two-phase-commit/timeline.ts";
 import { commitLegend, commitRenderers } from "../../protocols/two-phase-commit/view.ts";
+import { waiting } from "../../protocols/two-phase-commit/waiting.ts";
 import counterexamples from "./counterexamples.json" with { type: "json" };
 import { parameters, presetTexts, rules } from "./text.ts";
 import { bookingFrom, PREPARED, type Booking } from "./presets.ts";
@@ -129,6 +130,7 @@ function variant({ participants = "3", "vote-timeout": timeout = "1500" }: Choic
       ...examples,
       rounds,
       lockTimes,
+      waiting,
     ],
   } satisfies LessonVariant;
 }
@@ -179,6 +181,7 @@ export const scenario = lesson({
     "decision? ↑": "is it on? ↑",
     "after a timeout": "instead of waiting",
     "locks held": "locks closed",
+    "How long is Monday locked?": "Give up or wait?",
     "wait when prepared": "keep your promise",
     "Wait when prepared": "Keep your promise",
   },

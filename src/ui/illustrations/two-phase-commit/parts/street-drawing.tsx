@@ -4,7 +4,6 @@ import {
   At,
   Chip,
   color,
-  Panel,
   SCENERY,
   Scenery,
   useEnvironment,
@@ -70,16 +69,6 @@ function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Stre
     );
 }
 
-/** Frames the shops, which is all that the participants can see. */
-function View({ width, height }: PictureProps<Street>) {
-  const { columns, top, shopWidth, isNarrow } = layoutOf(width, height);
-  const left = columns[0]! - shopWidth / 2 - (isNarrow ? 5 : 10);
-  const y = top - (isNarrow ? 6 : 20);
-  return (
-    <Panel x={left} y={y} width={width - left - 2} height={height - y - 2} hue="purple" isDashed />
-  );
-}
-
 function Picture(given: PictureProps<Street>) {
   const { isForChild, you, nodeOf } = useEnvironment();
   // A learner who is in doubt can't see the other nodes between decisions either.
@@ -94,8 +83,8 @@ function Picture(given: PictureProps<Street>) {
   const isScene = isNarrated && you === null;
   // A shop’s log usually repeats its state, but it also has the numbers of attempts to decide.
   const isAttempting = facts.needsMajority && facts.shops.every(({ lock }) => lock !== null);
-  // At half height, the shops have room for their logs only if the picture is about them.
-  const hasLogs = facts.showsLogs && (isFull || facts.marksView);
+  // At half height, the shops have no room for their logs.
+  const hasLogs = facts.showsLogs && isFull;
   const isPlain = isScene && !hasLogs && !isAttempting;
   const isVisitorRefused =
     isScene && isFull && nodeOf(SECOND_CLIENT)?.outcomes?.latest.text === "Refused";
@@ -120,7 +109,6 @@ function Picture(given: PictureProps<Street>) {
         )}
       {isFull && <Sides {...props} />}
       {isFull && isNarrated && <Road {...props} />}
-      {facts.marksView && <View {...props} />}
       <Cracks {...props} />
       <Rift {...props} />
       <Desk {...props} />
