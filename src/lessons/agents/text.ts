@@ -59,6 +59,8 @@ export const childNames = {
   "Formal or casual?": "Chocolate or lemon?",
   "Casual!": "Chocolate!",
   "award, ID": "order",
+  awards: "orders",
+  "pays twice": "pays double",
   translate: "cakes",
   draw: "pictures",
   submitted: "ordered",

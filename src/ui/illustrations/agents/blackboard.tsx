@@ -3,7 +3,18 @@ import { useState } from "react";
 import type { Dish } from "../../../protocols/agents/menu.ts";
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
-import { Arrow, At, Chip, EDGE, Emblem, ExampleTag, SCENERY, Scenery, Text } from "../kit/index.ts";
+import {
+  Arrow,
+  At,
+  Bubble,
+  Chip,
+  EDGE,
+  Emblem,
+  ExampleTag,
+  SCENERY,
+  Scenery,
+  Text,
+} from "../kit/index.ts";
 import type { Drawing, Hue, PictureProps } from "../kit/index.ts";
 import { AGENT_HUES, Robot } from "./parts/Agent.tsx";
 import { copy, save, START, type Desk, type Sheet } from "./parts/editing.ts";
@@ -132,12 +143,20 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
                   : "idle";
         return (
           <g key={id}>
-            <At
-              x={width / 2 + side * 0.39 * width}
-              y={deskY - (isWide ? 116 : 76)}
-              scale={isWide ? 1.25 : 0.72}
-            >
-              <Robot hue={AGENT_HUES[id]!} face={face} />
+            <At x={width / 2 + side * 0.39 * width} y={deskY - (isWide ? 116 : 76)}>
+              <At scale={isWide ? 1.25 : 0.72}>
+                <Robot hue={AGENT_HUES[id]!} face={face} />
+              </At>
+              <Chip
+                y={isWide ? 38 : 22}
+                text={id}
+                hue={AGENT_HUES[id]}
+                look="solid"
+                size={isWide ? 15 : 13}
+              />
+              {isWide && erased === id && (
+                <Bubble y={-54} text="Hey! My dish!" hue="bad" size={16} />
+              )}
             </At>
             {(sheet || rejected === id) && (
               <Arrow

@@ -1,7 +1,6 @@
 /** Alice in her restaurant, the agents that she can only send messages to, and a table with the step's detail. */
 import type { Restaurant } from "../../../protocols/agents/restaurant.ts";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
@@ -24,11 +23,13 @@ import {
 } from "../kit/index.ts";
 import { Agent, STATE_HUES } from "./parts/Agent.tsx";
 import { Bistro, Office, Town } from "./parts/Buildings.tsx";
+import { Causes } from "./parts/Causes.tsx";
 import { Bill, Menu, States, totalOf } from "./parts/Details.tsx";
 import { Disks } from "./parts/Disks.tsx";
 import { describeMail, Mail } from "./parts/Mail.tsx";
 import { Race } from "./parts/Race.tsx";
 import { harmOf, reactionTo } from "./parts/reactions.ts";
+import { trailOf } from "./parts/trail.ts";
 import { Workbench } from "./parts/Workbench.tsx";
 
 type Props = PictureProps<Restaurant>;
@@ -59,7 +60,7 @@ function Front({ facts, width, height, time, deciding }: Props) {
   const mood =
     told.length > 1 || told[0] === "failed"
       ? "worried"
-      : told[0] === "completed" && (!harm || isForChild)
+      : told[0] === "completed"
         ? "happy"
         : "neutral";
   const reaction = isLab || isHidden || isDown ? null : reactionTo(facts, time);
@@ -154,11 +155,11 @@ function Front({ facts, width, height, time, deciding }: Props) {
           size={width > 120 && told.length === 1 ? 16 : 13}
         />
       ))}
-      {harm && (
+      {harm === "pays twice" && (
         <Chip
           x={width / 2}
-          y={y + size / 2 + (width > 120 ? 36 + 28 * told.length : 34 + 23 * told.length)}
-          text={harm}
+          y={y + size / 2 + (width > 120 ? 36 : 34)}
+          text={you === "c1" ? "pay twice" : harm}
           hue="bad"
           look="solid"
           size={width > 120 ? 16 : 13}
@@ -201,12 +202,7 @@ function Picture(props: Props) {
   // With four links, the label of a lost message would cover the next link's label.
   const hasLoss = (id: string): boolean =>
     facts.isLab && known.some(({ from, to, fate }) => fate === "lost" && [from, to].includes(id));
-  // Each award can start a task, so the ones that arrived stay in view as the cause of the bill.
   const isAlone = facts.contractors.length === 1;
-  const latest = known.at(-1);
-  const isOnLink = latest?.fate === "arrived" && latest.label.startsWith("award");
-  const awards =
-    isWide && facts.detail === "bill" && isAlone ? Math.min(2, facts.copies - Number(isOnLink)) : 0;
   // A cancellation doesn't stop a save that has begun.
   const isSaving =
     (facts.state === "working" || facts.state === "canceled") &&
@@ -275,6 +271,7 @@ function Picture(props: Props) {
                 row={row}
                 room={room}
                 note={isAlone && deciding === null ? note : null}
+                isWrong={isAlone && deciding === null && harmOf(facts) === "but wrong"}
                 isBidding={facts.detail === "none" || (facts.isLab && agent.tickets.length === 0)}
                 showsInterruption={facts.isLab}
                 hasIds={facts.isLab || facts.detail === "bill"}
@@ -293,19 +290,14 @@ function Picture(props: Props) {
                 hasLabel={isWide && !hasLoss(agent.id)}
               />
             )}
-            {Array.from({ length: awards }, (_, k) => {
-              const level = y - (Detail ? 27 : 21) - 26 * (awards - k);
-              return (
-                <Arrow
-                  key={k}
-                  from={[from[0], level]}
-                  to={[to[0], level]}
-                  gap={3}
-                  hue="blue"
-                  label={`award, ID ${facts.job}`}
-                />
-              );
-            })}
+            {isAlone && (
+              <Causes
+                trail={trailOf(facts, known)}
+                copies={facts.copies}
+                {...{ from, to, isWide }}
+                gap={Detail ? 27 : 21}
+              />
+            )}
           </g>
         );
       })}

@@ -4,7 +4,15 @@ import type { Dish } from "../../../protocols/agents/menu.ts";
 import { Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { At, Bubble, Chip, Emblem, ExampleTag, Mark, Panel } from "../kit/index.ts";
-import { Person, SCENERY, Text, type Drawing, type PictureProps } from "../kit/index.ts";
+import {
+  color,
+  Person,
+  SCENERY,
+  Scenery,
+  Text,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
 import { Robot } from "./parts/Agent.tsx";
 import { isOutvoted, TEAM_SIZE, TRANSLATORS, type Translator } from "./parts/teams.ts";
 
@@ -29,7 +37,7 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
     );
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.paper }} />
+      <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
       <ExampleTag x={8} y={top / 2} anchor="start" size={13} />
       {dishes.map(({ emblem }, i) => (
         <At key={emblem} x={xOf(i)}>
@@ -55,17 +63,16 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
                 width={width - 12}
                 height={row - 4}
                 hue={isHired ? "blue" : undefined}
-                isDashed={!isHired}
               />
               <At x={8 + row / 2} y={1} scale={row / 100}>
                 <Robot hue={one.hue} face={isHired ? "proud" : "idle"} />
               </At>
               <Text x={10 + row} anchor="start" text={one.name} size={font} />
               {dishes.map(({ emblem }, i) => (
-                <At key={emblem} x={xOf(i)} opacity={isFull && !isHired ? 0.6 : 1}>
+                <At key={emblem} x={xOf(i)} opacity={isFull && !isHired ? 0.35 : 1}>
                   <Mark
                     kind={one.blindSpots.includes(emblem) ? "cross" : "check"}
-                    size={0.5 * row}
+                    size={(one.blindSpots.includes(emblem) ? 0.62 : 0.34) * row}
                   />
                 </At>
               ))}
@@ -81,6 +88,17 @@ function Picture({ facts: dishes, width, height }: PictureProps<readonly Dish[]>
           </At>
         );
       })}
+      {blunder && (
+        <rect
+          x={xOf(dishes.indexOf(blunder)) - 0.045 * width}
+          y={3}
+          width={0.09 * width}
+          height={foot + 0.76 * row - 3}
+          rx={10}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: color("bad") }}
+        />
+      )}
       <Text x={14} y={foot + 0.38 * row} anchor="start" text="Majority vote" size={font} />
       <Person
         look={4}

@@ -35,7 +35,7 @@ export const AGENT_HUES: Readonly<Record<string, Hue>> = {
 
 const FACES = {
   idle: "M-9 -14 v3 M9 -14 v3 M-5 -4 q5 3 10 0",
-  busy: "M-13 -16 l7 2 M13 -16 l-7 2 M-9 -11 v1 M9 -11 v1 M-3 -3 h6",
+  busy: "M-5 -13 v3 M12 -13 v3 M1 -4 h6",
   puzzled: "M-9 -12 v2 M9 -13 v3 M5 -17 l8 -1 M-7 -3 q3 -4 7 0 t7 0",
   proud: "M-13 -11 q4 -7 8 0 M5 -11 q4 -7 8 0 M-7 -5 q7 7 14 0",
   glum: "M-9 -13 v3 M9 -13 v3 M-6 -2 q6 -5 12 0",
@@ -92,6 +92,8 @@ function Stub({
   const hue = isInterrupted ? "gray" : isDuplicate ? "bad" : STATE_HUES[state];
   const { isForChild } = useEnvironment();
   const half = 1.35 * size;
+  const isRoomy = width > 140;
+  const suffix = hasId ? `, ${isRoomy ? "message ID" : "ID"} ${job}` : "";
   return (
     <>
       <path
@@ -99,12 +101,14 @@ function Stub({
         strokeWidth={2}
         style={{ fill: tint(hue), stroke: color(hue) }}
       />
-      <Explained as={hasId && "Task record: the agent’s task ID, followed by Alice’s message ID"}>
+      <Explained
+        as={hasId && !isRoomy && "Task record: the agent’s task ID, followed by Alice’s message ID"}
+      >
         <Text
           x={width / 2}
           y={-0.6 * size}
-          text={isForChild ? `order ${job}` : `task ${number}${hasId ? `, ID ${job}` : ""}`}
-          size={Math.max(13, size - 2)}
+          text={isForChild ? `order ${job}` : `task ${number}${suffix}`}
+          size={Math.max(13, size - (hasId ? 3 : 2))}
           weight={500}
         />
       </Explained>
@@ -127,6 +131,8 @@ interface AgentProps {
   readonly room: number;
   /** What it's doing that its ticket doesn't show. */
   readonly note: string | null;
+  /** Whether the work that it calls completed has a mistake. */
+  readonly isWrong: boolean;
   /** Whether to show its card and bid instead of its tickets. */
   readonly isBidding: boolean;
   /** Whether the learner can't know its state. */
@@ -143,6 +149,7 @@ export function Agent({
   row,
   room,
   note,
+  isWrong,
   isBidding,
   isHidden,
   showsInterruption,
@@ -212,6 +219,16 @@ export function Agent({
       )}
       {note && !isDown && shown.length === 1 && (
         <Chip x={left + room / 2} y={-2.7 * text} text={note} hue="blue" look="solid" size={text} />
+      )}
+      {isWrong && (
+        <Chip
+          x={left + room / 2}
+          y={2.35 * text}
+          text="but wrong"
+          hue="bad"
+          look="solid"
+          size={text}
+        />
       )}
       {(isBidding || isHidden) && (
         <At x={left}>

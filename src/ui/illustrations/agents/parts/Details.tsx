@@ -25,7 +25,7 @@ import { countMenus } from "./menus.ts";
 
 type Props = PictureProps<Restaurant>;
 
-export const totalOf = ({ charges }: Restaurant) =>
+export const totalOf = ({ charges }: Pick<Restaurant, "charges">) =>
   charges.reduce((sum, { price }) => sum + price, 0);
 
 /** Each state's emblem, and its distance from the state's name in multiples of the font size. */
@@ -118,6 +118,7 @@ export function Menu({
   const dish = worst ?? dishes.findLast(({ result }) => result) ?? dishes[0]!;
   const isWrong = dish.result === "wrong" || dish.result === "failed";
   const isCaught = dish.result === "corrected" || dish.result === "failed";
+  const hasAuthor = isWide && dish.result === "wrong" && !isForChild && !isLab;
   const [x, size] = [page + (width - page) * (isWide ? 0.36 : 0.39), isWide ? 20 : 13];
   return (
     <>
@@ -197,8 +198,8 @@ export function Menu({
         <Chip
           x={x}
           y={0.8 * height}
-          text={isWrong ? dish.wrong : dish.right}
-          size={size}
+          text={hasAuthor ? `b1 wrote “${dish.wrong}”` : isWrong ? dish.wrong : dish.right}
+          size={hasAuthor ? 16 : size}
           hue={isWrong ? "bad" : "good"}
           look={isWrong ? "solid" : "soft"}
         />
@@ -242,7 +243,7 @@ export function Menu({
 function Goods({ charges, heard }: Pick<Restaurant, "charges" | "heard">) {
   const { isForChild } = useEnvironment();
   const menus = countMenus(charges.length, heard);
-  const coins = charges.reduce((sum, { price }) => sum + price, 0);
+  const coins = totalOf({ charges });
   return (
     <>
       {menus === 0 && (

@@ -12,6 +12,7 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { isPoll } from "./trail.ts";
 
 interface StoreProps {
   readonly text: string | null;
@@ -87,8 +88,8 @@ export function Disks({
   const size = width > 500 ? 17 : 13;
   const box = { width: (width > 500 ? 0.21 : 0.235) * width, height: height - 2 * size, size };
   const done = dishes.filter(({ result }) => result !== null).length;
-  // A manager that polls without having heard anything can only know the contractor from her disk.
-  const isRecalled = heard === null && messages.some(({ label }) => label.startsWith("how’s"));
+  // A manager that polls after a restart can only know the contractor from her disk.
+  const isRecalled = state === "completed" && messages.some(isPoll);
   const owners = [
     {
       owner: "c1",

@@ -17,7 +17,7 @@ const GROUPS = [
     title: "b1 reports back",
     short: "b1 reports back",
     hue: "green",
-    drops: { submitted: [1, 3], working: [3], completed: [2, 3] },
+    drops: { submitted: [1], completed: [2], "all three": [3] },
   },
   {
     title: "Bids in a second auction",
@@ -96,6 +96,16 @@ export function Mail({ width, height }: { readonly width: number; readonly heigh
                   <Envelope x={0.2 * size} y={-0.2 * size} hue={hue} size={size} />
                 )}
                 <At opacity={isChosen ? 0.35 : 1}>
+                  {label === "all three" &&
+                    [0.24, 0.12].map((shift) => (
+                      <Envelope
+                        key={shift}
+                        x={shift * size}
+                        y={-shift * size}
+                        hue={hue}
+                        size={size}
+                      />
+                    ))}
                   <Envelope hue={hue} size={size} />
                 </At>
                 {isDropped && <Mark kind="cross" size={0.65 * size} />}

@@ -30,3 +30,9 @@ test("Alice is relieved by a cancellation, but not by conflicting reports", () =
   expect(reactionTo(canceled, 0)?.mood).toBe("happy");
   expect(reactionTo(factsWith({ cancel, reported: ["canceled", "completed"] }), 0)).toBeNull();
 });
+
+test("Alice is just as pleased with a wrong menu as with a right one", () => {
+  const wrong = reactionTo(factsWith({ dishes: [{ result: "wrong" }] }), 0);
+  expect(wrong?.mood).toBe("happy");
+  expect(wrong).toEqual(reactionTo(factsWith({}), 0));
+});

@@ -20,6 +20,11 @@ export function reactionTo(
   const price = contractors.find(({ isHired }) => isHired)?.bid ?? 0;
   if (detail === "none" && price >= STEEP_PRICE)
     return { long: `$${price}?! That’s robbery!`, short: `$${price}?! Ouch!`, mood: "sad" };
+  if (detail === "none" && price > 0)
+    return { long: `$${price}? It’s a deal!`, short: "Deal!", mood: "happy" };
+  // Alice can't tell a wrong menu from a right one.
+  if (detail === "menu" && heard === "completed" && charges.length === 1 && !cancel)
+    return { long: "Looks great!", short: "Great!", mood: "happy" };
   if (charges.length > 1 && heard === "completed")
     return { long: "I ordered ONE!", short: "Two?!", mood: "sad" };
   const isWaiting = heard === null || heard === "submitted" || heard === "working";
