@@ -242,7 +242,7 @@ export const scenario = lesson({
     "What’s the balance?": "How many coins?",
     "One side for commands, and one for reads": "Is the chalkboard right?",
     "Command side": "Asking for coins",
-    "Read side": "Just looking",
+    "Query side": "Just looking",
     projection: "chalkboard",
     withdrawal: "note",
     stale: "old news",

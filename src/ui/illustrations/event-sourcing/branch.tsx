@@ -13,13 +13,16 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Calculator, Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
+import { Claims } from "./parts/Claims.tsx";
+import { Counter, COUNTER, hasRoomForLabel } from "./parts/Counter.tsx";
 import { Decision, useIsChoosing } from "./parts/Decision.tsx";
 import { Facade } from "./parts/Facade.tsx";
 import { Fold, Ledger } from "./parts/Ledger.tsx";
 import { Belt, Board, Garage, Tray, Truck } from "./parts/Mail.tsx";
 import { money, signed } from "./parts/money.ts";
 import { Sides } from "./parts/Sides.tsx";
+import { sumOf, withGap } from "./parts/split.ts";
+import { Strip } from "./parts/Strip.tsx";
 
 /** The ledger's left edge and bottom, the counter's bottom, and where the parts below it begin and end. */
 const WIDE = { ledger: 492, page: 238, floor: 278, lower: 336, board: 196, belt: 330, relay: 650 };
@@ -34,8 +37,6 @@ const NARROW = {
 };
 
 type Props = PictureProps<Branch> & { readonly pipeline: Pipeline };
-
-const sumOf = ({ lines }: Branch): number => lines.at(-1)?.balance ?? 0;
 
 /** Returns the latest version in the log and the latest one in the queue. */
 const versionsOf = ({ lines }: Branch, { letters }: Pipeline) => ({
@@ -91,6 +92,7 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
   const [tall, middle] = [height - lower - 6, (lower + height) / 2];
   const isUnseen = deciding !== null;
   const isDown = nodeOf(facts.store)?.status === "crashed";
+  const stuck = first ? withGap(facts, pipeline, first.handler, messages) : null;
   const hasLabel = (a: string, b: string): boolean =>
     isWide
       ? !facts.isLab || hasRoomForLabel(messages, a, b)
@@ -105,7 +107,12 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
   return (
     <>
       <At x={belt} y={lower}>
-        <Belt pipeline={pipeline} width={width - belt - 6} height={tall} isUnseen={isUnseen} />
+        <Belt
+          pipeline={stuck ?? pipeline}
+          width={width - belt - 6}
+          height={tall}
+          isUnseen={isUnseen}
+        />
       </At>
 
       <At x={6} y={lower}>
@@ -114,6 +121,7 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
           sum={sumOf(facts)}
           time={time}
           isUnseen={isUnseen}
+          isStuck={stuck !== null}
           width={board - 6}
           height={tall}
           noteShift={isWide && !facts.isLab ? 66 : undefined}
@@ -228,107 +236,6 @@ function Publishing({ facts, pipeline, width, height, time, messages, deciding }
   );
 }
 
-/** Draws the same path in one row, to compare two runs. The store stays on the right, and the projection on the left. */
-function Strip({ facts, pipeline, width, height, time, messages }: Props) {
-  const isWide = width > 500;
-  const [ledger, page, belt, length, board] = isWide
-    ? [width - 108, 104, 190, 326, 152]
-    : [width - 102, 100, 134, 88, 98];
-  const [top, middle] = [height - 104, height - 52];
-  const teller = facts.tellers[0]!;
-  const isDown = useEnvironment().nodeOf(teller.handler)?.status === "crashed";
-  const { saved, published } = versionsOf(facts, pipeline);
-  const isStuck = isDown && pipeline.isDualWrite && saved > published;
-  return (
-    <>
-      {isWide ? (
-        <At x={ledger - 50} y={height - 56}>
-          <Calculator teller={teller} width={76} height={100} keepsSum={false} isUnseen={false} />
-        </At>
-      ) : (
-        isDown && (
-          <Chip
-            x={6}
-            y={24}
-            text={`${teller.handler} is down`}
-            anchor="start"
-            hue="bad"
-            size={13}
-          />
-        )
-      )}
-      <At x={ledger} y={4}>
-        <Ledger facts={facts} width={page} height={height - 8} />
-      </At>
-      {pipeline.outbox && (
-        <>
-          {isWide && (
-            <At x={ledger - 222} y={5.5}>
-              <Garage width={222} height={51} />
-            </At>
-          )}
-          <At x={ledger - 108} y={isWide ? 14 : top - 34}>
-            <Tray events={pipeline.outbox} width={104} height={26} />
-          </At>
-          {isWide && (
-            <At x={ledger - 214} y={52}>
-              <Truck />
-            </At>
-          )}
-          <Link
-            a={facts.store}
-            b={pipeline.queue}
-            from={isWide ? [ledger - 224, 32] : [ledger - 20, top - 7]}
-            to={isWide ? [belt + 140, top - 2] : [belt + length + 2, middle]}
-            messages={messages.filter(({ label }) => label !== "ack")}
-            hasLabel={false}
-          />
-        </>
-      )}
-      <At x={belt} y={top}>
-        <Belt pipeline={pipeline} width={length} height={98} isUnseen={false} />
-      </At>
-      <At x={4} y={top}>
-        <Board
-          pipeline={pipeline}
-          sum={sumOf(facts)}
-          time={time}
-          width={board}
-          height={98}
-          isStuck={isStuck}
-          noteShift={isWide ? 16 : undefined}
-        />
-        {isDown && pipeline.verdict === "right" && (
-          <Chip
-            y={-17}
-            anchor="start"
-            text={isWide ? "✓ matches the log" : "✓ right"}
-            hue="good"
-            look="solid"
-          />
-        )}
-      </At>
-      <Link
-        a={pipeline.queue}
-        b={pipeline.view}
-        from={[belt - 2, middle]}
-        to={[board + 6, middle]}
-        messages={messages}
-        hasLabel={false}
-      />
-      {isWide && isStuck && (
-        <Chip
-          x={belt + length / 2}
-          y={top - 22}
-          text={`v${saved} not published`}
-          hue="bad"
-          size={15}
-        />
-      )}
-    </>
-  );
-}
-
 /** Labels the store, the projection, and a lone handler if they have crashed and come back. */
 function Restarts({ facts: { crashed, store, tellers, pipeline }, width }: PictureProps<Branch>) {
   const { nodeOf, isForChild } = useEnvironment();
@@ -402,6 +309,7 @@ function Picture(all: PictureProps<Branch>) {
         <Strip {...props} pipeline={pipeline} />
       </>
     );
+  const Coins = tellers.length > 1 ? Claims : Fold;
   const bottom = tellers.length > 1 && !pipeline ? floor - 4 : page;
   return (
     <>
@@ -475,7 +383,7 @@ function Picture(all: PictureProps<Branch>) {
       )}
       {!pipeline && !isShort && (
         <At y={floor + 6}>
-          <Fold facts={facts} width={width} height={height - floor - 6} />
+          <Coins facts={facts} width={width} height={height - floor - 6} />
         </At>
       )}
     </>

@@ -9,7 +9,6 @@ import {
   color,
   Envelope,
   ExampleTag,
-  Machine,
   Person,
   SCENERY,
   Scenery,
@@ -21,6 +20,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Calculator } from "./parts/Counter.tsx";
 import { Facade } from "./parts/Facade.tsx";
 import { Truck } from "./parts/Mail.tsx";
 import { hueOfAmount, signed } from "./parts/money.ts";
@@ -29,15 +29,25 @@ const labelOf = ({ version, amount }: Entry): string => `v${version}: ${signed(a
 /** The height of the fourth event's row, and of the road. */
 const [ROW, ROAD] = [178, 296];
 
-function Writer({ x }: { readonly x: number }) {
+function Writer({ x, log }: { readonly x: number; readonly log: readonly Entry[] }) {
   const { nodeOf, isForChild } = useEnvironment();
   const isDown = nodeOf("app1")?.status === "crashed";
+  // The handler decided from the three events that came before its own.
+  const balance = log.slice(0, 3).reduce((sum, { amount }) => sum + amount, 0);
+  const teller = {
+    client: "c1",
+    handler: "app1",
+    phase: "appending",
+    saw: { balance, version: 3 },
+    check: null,
+    isRepeat: false,
+  } as const;
   return isForChild ? (
     <Person look={6} x={x} y={ROW} size={76} mood={isDown ? "asleep" : "happy"} />
   ) : (
-    <Machine id="app1" x={x} y={ROW} width={70} height={70}>
-      <Text text={isDown ? "crashed" : "saving"} size={13} />
-    </Machine>
+    <At x={x} y={ROW}>
+      <Calculator teller={teller} width={72} height={78} keepsSum={false} isUnseen={false} />
+    </At>
   );
 }
 
@@ -111,7 +121,7 @@ function Picture({ facts: { log, outbox }, width, height, messages }: PicturePro
             <Facade />
           </At>
         )}
-        <Writer x={writer} />
+        <Writer x={writer} log={log} />
         <Arrow from={[writer + 38, ROW]} to={[left - 2, ROW]} hue="purple" width={3} />
         {write && (
           <Envelope

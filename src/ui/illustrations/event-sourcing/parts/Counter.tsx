@@ -180,12 +180,13 @@ function describeCheck(check: Check, isWide: boolean, isLab: boolean, isForChild
   const { expected, found, isAppended, isSkipped } = check;
   if (isSkipped) return isWide || !isLab ? `not checked\nsaved as v${found + 1}` : "no check";
   if (isForChild) return isAppended ? (isLab ? "all clear" : "first!") : "count again!";
-  const verdict = isAppended ? "saved" : "conflict";
+  const verdict = isAppended ? "saved" : isLab ? "conflict" : "rejected";
   const comparison = `v${expected} ${expected === found ? "=" : "≠"} v${found}`;
-  if (!isWide) return isLab ? comparison : `${comparison}\n${verdict}`;
+  if (!isWide)
+    return isLab ? comparison : `${isAppended ? "still" : "now"} at v${found}\n${verdict}`;
   return isLab
     ? `expects v${expected}\nfinds v${found}: ${verdict}`
-    : `expects v${expected}, finds v${found}\n${isAppended ? verdict : "✓ conflict caught"}`;
+    : `expects v${expected}, finds v${found}\n${isAppended ? verdict : "conflict: rejected"}`;
 }
 
 /** The centers of the client and the handler, and the handler's width. */
@@ -239,33 +240,38 @@ export function Counter({
   // A grinning robber would look like a happy ending to a child, or next to the run with the fix.
   const allowsRobbers = !isForChild && !isSquat && !isTight;
   const isShorted = !allowsRobbers && !isLab && latest?.note === "overdrawn";
-  // A refusal protects the account, so it shouldn't look like a failure.
   const isRefused = isRace && !isLab && phase === "refused";
-  const isCalm = isUnseen || isWaiting || isRefused || (isFooled && !isForChild);
+  const isCalm = isUnseen || isWaiting;
   const words =
     complaint ??
-    (isShorted ? (isForChild ? "It ran out!" : "Overdrawn!") : null) ??
+    (isShorted
+      ? isForChild
+        ? "It ran out!"
+        : `${latest.text.replace("Withdrew", "Got")}. Uh-oh!`
+      : null) ??
     (isFooled ? `${latest.text}\nWe’re rich!` : null) ??
     (isStranded ? (isWide ? "Hello? Anyone?" : "Hello?") : null) ??
     (isRace && latest?.note !== undefined ? latest.text : null);
   const isPaid =
     !isUnseen &&
     !complaint &&
-    !isShorted &&
+    !(isShorted && isForChild) &&
     !nodeOf(client)?.waitingSince &&
     latest?.text.startsWith("Withdrew") === true;
   const isRobber = isPaid && isOverdrawn && allowsRobbers;
-  const mood =
-    isSettled || isPaid || isFooled
+  const isWorried = complaint || isStranded || isRefused || latest?.note === "stale";
+  const mood = isShorted
+    ? "sad"
+    : isSettled || isPaid || isFooled
       ? "happy"
-      : isShorted
-        ? "sad"
-        : complaint || isStranded || latest?.note === "stale"
-          ? "worried"
-          : undefined;
+      : isWorried
+        ? "worried"
+        : undefined;
   // On a phone, the plan’s stickers would cover the bubbles.
   const hasStickers = isCrowded && isPlanning;
-  const beside = isCrowded ? { x: at.client + 18, y: 17 } : { x: at.client + 28, y: y - 27 };
+  const beside = isCrowded
+    ? { x: at.client + 18, y: isTight ? 14 : 17 }
+    : { x: at.client + 28, y: y - 27 };
   const bubble =
     isSquat || isCrowded
       ? { ...beside, side: "right" as const, size: 13, max: 140 }
@@ -295,9 +301,6 @@ export function Counter({
           size={13}
         />
       </LabNode>
-      {(isFooled || isShorted) && (
-        <Mark kind="cross" x={at.client + 0.4 * size} y={y + 0.24 * size} size={0.32 * size} />
-      )}
       {isRobber && (
         <At x={at.client} y={y} scale={size / 80}>
           <Robber hasSack={isWide} />
@@ -376,7 +379,7 @@ export function Counter({
           x={(at.handler + at.width / 2 + right) / 2}
           y={middle + (isWide ? 24 : isLab ? 14 : isTight ? 10 : 16)}
           text={describeCheck(check, isWide, isLab, isForChild)}
-          hue={check.expected !== check.found && check.isAppended ? "bad" : "good"}
+          hue={check.expected === check.found ? "good" : check.isAppended ? "bad" : "warning"}
           look={check.expected === check.found ? "soft" : "solid"}
           size={13}
         />

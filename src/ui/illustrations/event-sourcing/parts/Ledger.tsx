@@ -147,19 +147,15 @@ export function Ledger({ facts: { store, lines, dispute }, width, height }: Prop
 }
 
 /** Draws the balance after each event as a pile of coins. The piles before a snapshot are faded. */
-export function Fold({
-  facts: { lines, snapshot, hasFolded, tellers, dispute },
-  width,
-  height,
-}: Props) {
+export function Fold({ facts: { lines, snapshot, hasFolded, dispute }, width, height }: Props) {
   const isWide = width > 500;
   const total = isWide ? 150 : 78;
   const column = (width - total) / Math.max(5, lines.length);
   const floor = height - (isWide ? 32 : 26);
   const scale = (floor - 26) / Math.max(100, ...lines.map(({ balance }) => Math.abs(balance)));
   const sum = lines.at(-1)?.balance ?? 0;
-  // The race and the dispute come before snapshots are taught, so they hide one that is brand new.
-  const isEarly = (tellers.length > 1 || dispute !== null) && snapshot === lines.at(-1)?.version;
+  // The dispute comes before snapshots are taught, so it hides one that is brand new.
+  const isEarly = dispute !== null && snapshot === lines.at(-1)?.version;
   const start = isEarly ? 0 : snapshot;
   const half = 0.24 * column;
   return (
@@ -247,25 +243,36 @@ export function Fold({
         );
       })}
       <At x={width - total / 2} y={floor / 2}>
-        <rect
-          x={6 - total / 2}
-          y={-0.36 * floor}
-          width={total - 12}
-          height={0.72 * floor}
-          rx={12}
-          strokeWidth={2}
-          strokeDasharray="6 5"
-          style={{ fill: SURFACE, stroke: sum < 0 ? color("bad") : EDGE }}
-        />
-        <Text y={-0.18 * floor} text={isWide ? "Adds up to" : "Sum"} size={isWide ? 16 : 13} />
-        <Text
-          y={0.11 * floor}
-          text={hasFolded ? money(sum) : "?"}
-          size={isWide ? 42 : 24}
-          weight={800}
-          hue={sum < 0 ? "bad" : undefined}
-        />
+        <Total sum={hasFolded ? sum : null} width={total} height={0.72 * floor} />
       </At>
+    </>
+  );
+}
+
+/** Draws what the log adds up to, centered on its origin. The sum is null until a handler has computed it. */
+export function Total({ sum, width, height }: Area & { readonly sum: number | null }) {
+  const isWide = width > 100;
+  const isDebt = sum !== null && sum < 0;
+  return (
+    <>
+      <rect
+        x={6 - width / 2}
+        y={-height / 2}
+        width={width - 12}
+        height={height}
+        rx={12}
+        strokeWidth={2}
+        strokeDasharray="6 5"
+        style={{ fill: SURFACE, stroke: isDebt ? color("bad") : EDGE }}
+      />
+      <Text y={-0.25 * height} text={isWide ? "Adds up to" : "Sum"} size={isWide ? 16 : 13} />
+      <Text
+        y={0.153 * height}
+        text={sum === null ? "?" : money(sum)}
+        size={isWide ? 42 : 24}
+        weight={800}
+        hue={isDebt ? "bad" : undefined}
+      />
     </>
   );
 }

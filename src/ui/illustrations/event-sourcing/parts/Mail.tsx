@@ -172,9 +172,13 @@ export function Belt({
   height,
   isUnseen,
   note,
-}: PipelineProps & { readonly isUnseen: boolean; readonly note?: string | undefined }) {
+  slots = 5,
+}: PipelineProps & {
+  readonly isUnseen: boolean;
+  readonly slots?: number;
+  readonly note?: string | undefined;
+}) {
   const isDown = useEnvironment().nodeOf(queue)?.status === "crashed";
-  const slots = width > 180 ? 5 : 2;
   const [pitch, floor] = [(width - 12) / slots, height - 22];
   const isPile = backlog > 5;
   const perRow = 14;
