@@ -111,3 +111,19 @@ test.each([
     expect((figureOf(run, "budget") as Illustration<Crowd>).facts.overrun).toEqual(overrun);
   },
 );
+
+test("the final's doors close after the last message of its fourth gossip round", () => {
+  const script =
+    "seed 7; set members 20; set k never; rule anti-entropy off; at 1.4s set mode pull; at 1.4s set fan-out 2";
+  for (const id of ["final-call", "budget"]) {
+    const factsAt = (seconds: number) =>
+      (figureOf(play(scenario, script, seconds), id) as Illustration<Crowd>).facts;
+    expect([factsAt(3.3).isOver, factsAt(3.46).isOver]).toEqual([false, true]);
+    expect(factsAt(3.45).fans).toEqual(factsAt(3.49).fans);
+  }
+});
+
+test("13 fans know when the boost in round 6 starts", () => {
+  const { fans } = crowdAt("2-challenge.txt", 3.99);
+  expect(fans.filter(({ news }) => news)).toHaveLength(13);
+});

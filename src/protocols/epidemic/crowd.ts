@@ -71,6 +71,8 @@ export interface Crowd extends Audience {
   readonly period: Micros;
   /** The number of wasted messages after which a fan stops, or null if fans never do. */
   readonly k: number | null;
+  /** How many more messages the fans can send, if the run has a budget. */
+  readonly allowance?: { readonly left: number; readonly budget: number };
 }
 
 function roundIn(world: World): number {
@@ -173,9 +175,17 @@ const crowdMetric = (
 /** When the last message of round 6, the deadline in scene 2's exercise, has arrived. */
 const LAST_CALL = 4_350 * MILLISECOND;
 
-const lastCall: VisualMetric<readonly Call[]> = {
+/** When the last message of the final challenge's fourth gossip round has arrived. */
+const FINAL_CALL = 3_450 * MILLISECOND;
+
+/** Shows the crowd in a run in which it's too late to hear after `deadline`. */
+const deadlineMetric = (
+  id: string,
+  deadline: Micros,
+  title?: string,
+): VisualMetric<readonly Call[]> => ({
   ...recorder,
-  id: "last-call",
+  id,
   figure(calls, world): Illustration<Crowd> | null {
     const figure = crowdMetric("crowd", "round").figure?.(
       calls,
@@ -184,12 +194,14 @@ const lastCall: VisualMetric<readonly Call[]> = {
     return (
       figure && {
         ...figure,
-        title: "The doors close after round 6",
-        facts: { ...figure.facts, isOver: world.time >= LAST_CALL },
+        ...(title !== undefined && { title }),
+        facts: { ...figure.facts, isOver: world.time >= deadline },
       }
     );
   },
-};
+});
+
+const finalCall = deadlineMetric("final-call", FINAL_CALL);
 
 /** The most messages that the last round of the final challenge allows. */
 const BUDGET = 150;
@@ -203,13 +215,17 @@ const budget: VisualMetric<{ readonly calls: readonly Call[]; readonly sent: num
   }),
   read: () => [],
   figure({ calls, sent }, world): Illustration<Crowd> | null {
-    const figure = crowdMetric("crowd", "round").figure?.(
-      calls,
-      world,
-    ) as Illustration<Crowd> | null;
-    return figure && sent > BUDGET
-      ? { ...figure, facts: { ...figure.facts, overrun: { sent, budget: BUDGET } } }
-      : figure;
+    const figure = finalCall.figure?.(calls, world) as Illustration<Crowd> | null;
+    return (
+      figure && {
+        ...figure,
+        facts: {
+          ...figure.facts,
+          allowance: { left: Math.max(0, BUDGET - sent), budget: BUDGET },
+          ...(sent > BUDGET && { overrun: { sent, budget: BUDGET } }),
+        },
+      }
+    );
   },
 };
 
@@ -408,7 +424,8 @@ export const illustrations = [
     "Still waiting, out of 1,000 fans",
     roundsMetric("tail", () => ({})),
   ),
-  lastCall,
+  deadlineMetric("last-call", LAST_CALL, "The doors close after round 6"),
+  finalCall,
   budget,
   doubling,
   venues,

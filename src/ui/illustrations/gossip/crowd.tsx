@@ -20,6 +20,7 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { doAllKnow } from "./parts/all-know.ts";
+import { Battery } from "./parts/Battery.tsx";
 import { BOOST, Boost } from "./parts/Boost.tsx";
 import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
@@ -71,7 +72,7 @@ function Trace({ call, isNamed, isCramped, isFirst, ...path }: TraceProps) {
   const named = (text: string | null) => (isNamed && text ? text : undefined);
   switch (call.result) {
     case "lost":
-      return <Arrow {...path} hue="bad" width={1.5} progress={0.5} isLost isDashed />;
+      return <Arrow {...path} hue="bad" width={2} progress={0.5} isLost isDashed />;
     case "asked":
       return (
         <Arrow
@@ -259,15 +260,13 @@ function Messages(props: Props) {
     useful.length > 0 &&
     focus === null &&
     doAllKnow(facts);
+  const drawn = isLossyWin ? calls.filter(({ result }) => result !== "wasted") : calls;
   const font = isWide ? 17 : 13;
   const peers = facts.fans.length - 1;
   return (
     <g>
-      {calls.map((call, i) => (
-        <g
-          key={i}
-          opacity={isPale(call) || (isLossyWin && !useful.includes(call)) ? paleOpacity : 1}
-        >
+      {drawn.map((call, i) => (
+        <g key={i} opacity={isPale(call) ? paleOpacity : 1}>
           <Trace
             call={call}
             isNamed={call === named && !isPale(call)}
@@ -305,16 +304,6 @@ function Messages(props: Props) {
           </g>
         );
       })}
-      {facts.overrun && (
-        <Chip
-          x={cx}
-          y={cy}
-          text={`Over budget!\n${facts.overrun.sent} messages, limit ${facts.overrun.budget}`}
-          hue="bad"
-          look="solid"
-          size={isWide ? 22 : 14}
-        />
-      )}
       {isLossyWin && <AllKnow {...props} />}
       {hasCount && !isComplete && !isLossyWin && (
         <Chip
@@ -495,6 +484,7 @@ function Picture(props: Props) {
       ) : (
         <Messages {...props} />
       )}
+      <Battery {...props} />
       <Remark {...props} round={roundAt(props)} />
       {/* A phone has no room for the strip, so there the learner uses the exercise's own buttons. */}
       {!facts.isOver && width > 500 && (

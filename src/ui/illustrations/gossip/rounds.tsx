@@ -17,6 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Smiley } from "./parts/Face.tsx";
 import { FAN_OUT, FanOut } from "./parts/FanOut.tsx";
+import { Postage } from "./parts/Postage.tsx";
 import { Stadium } from "./parts/Stadium.tsx";
 
 const KNOWS = hueOf("Oslo");
@@ -65,8 +66,10 @@ function Chart({
   height,
   hasPhases,
 }: PictureProps<Rounds> & { hasPhases: boolean }) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, dialFor } = useEnvironment();
   const isWide = width > 500;
+  // The toy is about the finish line and the cost, so its columns count only the last few stragglers.
+  const isToy = race !== undefined && Boolean(dialFor(FAN_OUT));
   // A narrow chart has room to name its rows only if it has few columns.
   const hasRowNames = isWide || total <= 20;
   const left = isWide ? 76 : hasRowNames ? 58 : 6;
@@ -89,7 +92,18 @@ function Chart({
       <rect width={width} height={height} rx={14} style={{ fill: SCENERY.paper }} />
       {hasRowNames ? (
         <g>
-          <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" size={nameSize} />
+          {isToy ? (
+            <Text
+              x={8}
+              y={(top + bottom) / 2}
+              text={`${isForChild ? "Kids" : "Fans"}\nwho\nknow`}
+              anchor="start"
+              hue={KNOWS}
+              size={nameSize}
+            />
+          ) : (
+            <Text x={8} y={14} text="Not yet" anchor="start" hue="orange" size={nameSize} />
+          )}
           {!race && (
             <Text x={8} y={bottom + 12} text="Know" anchor="start" hue={KNOWS} size={nameSize} />
           )}
@@ -116,9 +130,9 @@ function Chart({
       {informed.map((count, round) => {
         const level = bottom - unit * Math.min(count, total);
         const bar = { x: -0.42 * step, width: 0.84 * step, rx: 4 };
-        // On a phone, a large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
+        // A large crowd's column shows only the smaller of its two counts, which is the one that changes fast.
         const [hasKnown, hasMissing] =
-          total > 100 && !isWide ? [2 * count <= total, 2 * count > total] : [!race, true];
+          total > 100 ? [2 * count <= total, 2 * count > total] : [!race, !isToy];
         const size = hasPhases && total <= 20 ? 17 : 13;
         return (
           <At key={round} x={left + step * (round + 0.5)}>
@@ -150,6 +164,9 @@ function Chart({
               >
                 <Text y={14} text={`${total - count}`} hue="orange" size={size} />
               </Explained>
+            )}
+            {isToy && isWide && count < total && total - count < 10 && (
+              <Chip y={top + 28} text={`${total - count}\nleft`} hue="orange" size={13} />
             )}
             {hasKnown && fits(count, round) && (
               <Explained
@@ -261,13 +278,18 @@ function Picture(props: PictureProps<Rounds>) {
           <Chart {...props} height={height - PEERS} hasPhases={false} />
         </At>
         {dialFor(FAN_OUT) ? (
-          <At x={isWide ? 200 : 16} y={PEERS - 13}>
-            <FanOut
-              pitch={isWide ? 52 : 40}
-              size={isWide ? 24 : 18}
-              alsoAsks={race.mode === "push-pull"}
-            />
-          </At>
+          <>
+            <At x={isWide ? 186 : 18} y={PEERS - 7}>
+              <FanOut
+                pitch={isWide ? 56 : 40}
+                size={isWide ? 28 : 20}
+                alsoAsks={race.mode === "push-pull"}
+              />
+            </At>
+            <At x={width - 8} y={PEERS + (isWide ? 15 : 17)}>
+              <Postage sent={race.sent} size={isWide ? 18 : 13} />
+            </At>
+          </>
         ) : (
           <At x={isWide ? 240 : 24} y={25}>
             <Exchange mode={race.mode} length={isWide ? 200 : 190} />

@@ -19,6 +19,7 @@ import {
 } from "../kit/index.ts";
 import { FanWithPhone, lookFor, moodFor } from "./parts/Fan.tsx";
 import { Hat } from "./parts/Hat.tsx";
+import { Skyline } from "./parts/Skyline.tsx";
 import { SNOWY_GROUND } from "./parts/Venue.tsx";
 
 type Props = PictureProps<Crowd>;
@@ -48,6 +49,7 @@ function Shelter({ width, height }: Props) {
         style={{ fill: isForChild ? SNOWY_GROUND : SCENERY.sand }}
       />
       <path d="M0 130 V14 Q0 0 14 0 H706 Q720 0 720 14 V130 Z" style={{ fill: SCENERY.sky }} />
+      {!isForChild && <Skyline />}
       <rect y={126} width={720} height={10} style={{ fill: SCENERY.metal }} />
       {!isForChild && <rect y={262} width={720} height={172} style={{ fill: SCENERY.night }} />}
       <g strokeWidth={2} style={{ stroke: EDGE, fill: isForChild ? SCENERY.wood : SCENERY.metal }}>

@@ -6,6 +6,7 @@ import {
   Head,
   hueOf,
   Text,
+  tint,
   useEnvironment,
   type Point,
 } from "../../kit/index.ts";
@@ -30,9 +31,15 @@ export function FanOut({ pitch, size, alsoAsks }: FanOutProps) {
   const labelX = (stops.at(-1)! + 0.5) * pitch + 18;
   return (
     <>
+      <path
+        d={`M${pitch} 0 H${(stops.at(-1)! + 0.5) * pitch}`}
+        strokeWidth={5}
+        strokeLinecap="round"
+        style={{ stroke: tint("blue", 0.25) }}
+      />
       <Head look={0} size={size} mood="happy" />
       {stops.map((slot) => (
-        <At key={slot} opacity={slot <= value ? 1 : 0.2}>
+        <At key={slot} opacity={slot <= value ? 1 : 0.35}>
           {slot <= value && (
             <Arrow
               from={above(0)}
@@ -57,7 +64,7 @@ export function FanOut({ pitch, size, alsoAsks }: FanOutProps) {
       ))}
       <Text
         x={labelX}
-        y={-4}
+        y={-10}
         anchor="start"
         text={`${value} ${contact}${value > 1 ? "s" : ""}\nper ${round}`}
         size={13}
