@@ -19,67 +19,24 @@ import {
   type PictureProps,
   type Traveler,
 } from "../kit/index.ts";
+import { Barrier } from "./parts/Barrier.tsx";
 import { Copies } from "./parts/Copies.tsx";
 import { Countdown } from "./parts/Countdown.tsx";
 import { Helper } from "./parts/Fair.tsx";
 import { inkOf, ROLE_HUES, VERDICT_HUES } from "./parts/hues.ts";
 import { entriesOf } from "./parts/labels.ts";
-import { describeLogs, hasJustFilledGap, winnersIn } from "./parts/logs.ts";
+import { useLayout } from "./parts/layout.ts";
+import { describeLogs, hasGapAt, hasJustFilledGap, winnersIn } from "./parts/logs.ts";
 import { Belt, Cabin, LostBag, SeatList, Suitcase } from "./parts/Luggage.tsx";
 import { NewBooking } from "./parts/NewBooking.tsx";
+import { Pointer } from "./parts/Pointer.tsx";
 import { Quorums } from "./parts/Quorums.tsx";
-import { ClusterSize, MOST_SERVERS } from "./parts/Sizes.tsx";
+import { ClusterSize } from "./parts/Sizes.tsx";
 import { Remark } from "./parts/Remark.tsx";
 import { Requests } from "./parts/Requests.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 import { Wires } from "./parts/Wires.tsx";
-
-/** Returns the edges of the picture's columns and rows. */
-function useLayout({ facts, width, height }: PictureProps<Airport>) {
-  const { isForChild, isChallenge, you } = useEnvironment();
-  const [isWide, isCrowded] = [width > 500, isChallenge === true || facts.desks.length > 3];
-  const hasCharts = !isCrowded;
-  const hasRemarks = isWide && !isCrowded && !isForChild;
-  const terminal = isWide ? 92 : 58;
-  const server = isWide ? (hasRemarks ? 56 : 188) : isChallenge ? 118 : isCrowded ? 44 : 38;
-  const serverWidth = isWide ? (isCrowded ? 118 : hasRemarks ? 92 : 82) : isCrowded ? 54 : 68;
-  const [left, right] = [
-    server + serverWidth + (hasRemarks ? 124 : 6),
-    width - (hasCharts ? (isWide ? 122 : 84) : isChallenge ? 32 : 8),
-  ];
-  const hasFourth = facts.verdicts[3] !== null;
-  const fewest = isChallenge ? 2 : 3;
-  const slots =
-    (isWide && (facts.isLab || you !== null)) || (hasFourth && !facts.isLab) ? 4 : fewest;
-  // On a phone, the lab leaves out the oldest slot instead of squeezing in a fourth.
-  const skipped = slots === 3 && hasFourth ? 1 : 0;
-  const top = terminal + (isWide ? 36 : 44);
-  const bottom = height - 26;
-  const pitch = (bottom - top) / (isChallenge ? MOST_SERVERS : facts.desks.length);
-  const yOf = (row: number) => top + (row + 0.5) * pitch;
-  return {
-    isWide,
-    isCrowded,
-    hasCharts,
-    hasRemarks,
-    terminal,
-    server,
-    serverWidth,
-    left,
-    right,
-    slots,
-    skipped,
-    first: facts.first + skipped,
-    isLab: facts.isLab,
-    hasBallots: !facts.isAboutGaps && facts.desks.some(({ promised }) => promised > 0),
-    top,
-    bottom,
-    pitch,
-    yOf,
-    span: (right - left) / slots,
-  };
-}
 
 interface RowProps {
   readonly desk: Desk;
@@ -90,16 +47,26 @@ interface RowProps {
   readonly winners: readonly (number | null)[];
   /** The messages to this server that were lost. */
   readonly losses: readonly Traveler[];
+  /** The slots whose entries are on their way to this server. */
+  readonly arrivals: readonly number[];
+  /** Whether this server's promise is on its way. */
+  readonly isReporting: boolean;
+  /** Whether a chosen command is waiting for a gap to be filled. */
+  readonly isStuck: boolean;
 }
 
 /** Draws a server, its log, and its chart, around their vertical center. */
 function Row({
-  desk: { id, role, promised, bags, last, applied, chart, replaced },
+  desk,
   layout,
   isHidden,
   winners,
   losses,
+  arrivals,
+  isReporting,
+  isStuck,
 }: RowProps) {
+  const { id, role, promised, bags, last, applied, chart, replaced } = desk;
   const { isForChild } = useEnvironment();
   const { server, serverWidth, left, right, span, pitch, slots, skipped, first, isWide, isLab } =
     layout;
@@ -115,6 +82,9 @@ function Row({
   const isCompared =
     !isLab && !isCrowded && !isHidden && role !== "down" && last === 1 && winners[0] !== null;
   const isFlat = isWide && isCrowded;
+  const tall = hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6));
+  const title = role === "candidate" ? "wants to lead" : role;
+  const hasSigns = layout.isAboutGaps && isWide && !isForChild && hasGapAt(desk, 1);
   return (
     <>
       {hasRemarks && (
@@ -129,7 +99,7 @@ function Row({
           id={id}
           x={x}
           width={serverWidth}
-          height={hasRemarks ? 72 : Math.min(58, pitch - (isFlat ? 12 : 6))}
+          height={tall}
           hue={ROLE_HUES[state]}
           isLeader={leads && isWide && !isCrowded}
         >
@@ -138,13 +108,13 @@ function Row({
             <ServerFace state={state} scale={0.8} />
           )}
           {isFlat && <ServerFace state={state} x={-36} scale={0.7} />}
-          {!isWide && isCrowded && <ServerFace state={state} scale={0.4} />}
+          {!isWide && isCrowded && <ServerFace state={state} scale={tall > 50 ? 0.8 : 0.4} />}
           {!isHidden && !isForChild && (isWide ? pitch > 44 : !isCrowded) && (
             <Text
               weight={500}
               x={isFlat ? 20 : 0}
               y={hasRemarks ? 14 : 0}
-              text={hasBallot ? ballot : isWide ? role : ""}
+              text={hasBallot ? ballot : isWide ? title : ""}
               size={13}
             />
           )}
@@ -153,7 +123,7 @@ function Row({
       {leads && (isCrowded || (!isWide && !isForChild)) && (
         <Crown
           x={server + (isFlat ? 22 : 4)}
-          y={(isFlat ? 16 : isCrowded ? 10 : 14) - pitch / 2}
+          y={isCrowded ? (isFlat ? 10 : 7) - tall / 2 : 14 - pitch / 2}
           size={24}
         />
       )}
@@ -179,10 +149,12 @@ function Row({
               <Mark kind="unknown" />
             ) : one ? (
               <Suitcase bag={one} hasBallots={layout.hasBallots} width={wide} height={bag} />
+            ) : !isLab && hasGapAt(desk, first + i) ? (
+              !arrivals.includes(first + i) && <Barrier width={wide} height={bag} />
             ) : (
               <LostBag losses={losses} slot={first + i} width={wide} height={bag} />
             )}
-            {first + i === 1 && replaced !== null && !isHidden && !isCrowded && isWide && (
+            {first + i === 1 && replaced !== null && !isHidden && pitch > 80 && isWide && (
               <Explained
                 as="Overwritten: what this server had in the slot before"
                 forChild="Crossed out: this name was erased"
@@ -190,20 +162,23 @@ function Row({
                 <Chip y={bag / 2 + 10} text={replaced} look="gone" size={13} />
               </Explained>
             )}
-            {isCompared && one && (
-              <Chip
-                x={span / 2 + 4}
-                points="left"
-                anchor="start"
-                size={isWide ? 18 : 13}
-                {...(one.ballot === winners[0]
-                  ? ({
-                      text: `Highest ballot:\nadopt ${one.name}`,
-                      hue: "good",
-                      look: "solid",
-                    } as const)
-                  : { text: "Lower ballot" })}
-              />
+            {isCompared &&
+              one &&
+              (one.ballot === winners[0] ? (
+                <Pointer
+                  span={span}
+                  text={`Highest ballot:\nadopt ${one.name}`}
+                  hue="good"
+                  size={isWide ? 18 : 13}
+                />
+              ) : (
+                <Pointer span={span} text="Lower ballot" size={isWide ? 18 : 13} />
+              ))}
+            {hasSigns && one && isReporting && (
+              <Pointer span={span} text={`Adopt\n${one.name}`} hue="good" size={16} />
+            )}
+            {hasSigns && one && isStuck && (
+              <Pointer span={span} text={"Stuck\nbehind\nslot 1"} hue="warning" size={14} />
             )}
             {!isCompared &&
               !isHidden &&
@@ -238,7 +213,7 @@ function unsettled(messages: readonly Traveler[], { desks, isLab }: Airport): re
   return messages.filter(({ fate }, i) => i > end || fate === "flying");
 }
 
-/** Returns the lost messages to a server, except for slots whose next copy is on its way and would pass behind them. */
+/** Returns the lost messages to a server, except for slots whose next copy is on its way. */
 function lossesAt(id: string, messages: readonly Traveler[]): readonly Traveler[] {
   const slots = messages
     .filter(({ fate }) => fate === "flying")
@@ -305,6 +280,11 @@ function Picture(props: PictureProps<Airport>) {
       : isLab && !isForChild
         ? verdict.replace("two", "2")
         : verdict;
+  // The lesson asks what a gap does to Bob, so the sign waits for the resend or the crash.
+  const isOverdue =
+    facts.verdicts[1] === "chosen" &&
+    (desks.every(({ role }) => role === "down" || role === "follower") ||
+      internal.some(({ label, fate }) => fate === "flying" && /^accept .* slot 1$/.test(label)));
   const column = { facts, x: server, yOf };
   return (
     <>
@@ -396,10 +376,18 @@ function Picture(props: PictureProps<Airport>) {
             layout={layout}
             winners={winnersIn(facts)}
             losses={isLab || desk.role === "down" ? [] : lossesAt(desk.id, messages)}
+            arrivals={internal
+              .filter(
+                ({ to, fate, label }) =>
+                  to === desk.id && fate === "flying" && label.startsWith("accept "),
+              )
+              .flatMap((one) => entriesOf(one).map(({ slot }) => slot))}
+            isReporting={hasReported(desk.id)}
+            isStuck={i === 1 && isOverdue}
             isHidden={viewer !== null && desk.id !== viewer && !hasReported(desk.id)}
           />
           {layout.hasRemarks && desk.role !== "down" && (
-            <Remark x={server + layout.serverWidth + 2} id={desk.id} messages={spoken} />
+            <Remark x={server + layout.serverWidth + 2} desk={desk} messages={spoken} />
           )}
           {layout.hasRemarks &&
             facts.isAboutGaps &&

@@ -30,6 +30,10 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
   const promised = attempts.findLast(({ promisers }) => promisers.includes("n3"));
   const isWaiting = useEnvironment().nodeOf("c1")?.waitingSince !== undefined;
   const isStuck = attempts.length > 2 && isWaiting;
+  const placeLabel = (acceptor: string | undefined, isFinal: boolean) => {
+    if (!isWide) return acceptor ?? "–";
+    return acceptor ? `${acceptor} accepts` : isFinal ? "no other" : "–";
+  };
   const rise = (floor - lowest - 78) / (STEPS - 1);
   return (
     <>
@@ -109,10 +113,10 @@ function Picture({ facts: { attempts, quorum }, width, height }: PictureProps<Du
               >
                 <Chip
                   y={floor - 42 - 25 * k}
-                  text={acceptors[k] ?? "–"}
+                  text={placeLabel(acceptors[k], isOutbid && k > 0)}
                   hue={acceptors[k] ? "cyan" : "gray"}
                   look={acceptors[k] ? "solid" : "open"}
-                  width={0.6 * span}
+                  width={(isWide ? 0.9 : 0.6) * span}
                   size={13}
                 />
               </Explained>

@@ -1,6 +1,7 @@
 /** Five servers side by side, with their entries for slot 1 and the quorums that they belong to. */
 import type { Airport, Desk } from "../../../protocols/multi-paxos/airport.ts";
 import {
+  Arrow,
   At,
   Chip,
   Clickable,
@@ -17,7 +18,7 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { commandHue, ROLE_HUES } from "./parts/hues.ts";
-import { describeLogs } from "./parts/logs.ts";
+import { deliveriesIn, describeLogs } from "./parts/logs.ts";
 import { Belt, CarryOn, Suitcase } from "./parts/Luggage.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
@@ -156,15 +157,23 @@ function Witness({ facts: { desks, members }, width, height }: PictureProps<Airp
   const id = members.promised.find((one) => members.accepted.includes(one));
   const rescued = leader?.bags[0];
   if (!leader || !rescued || !id || members.accepted.includes(leader.id)) return null;
+  const from = desks.findIndex((desk) => desk.id === id);
+  const to = desks.indexOf(leader);
+  const pointOf = (i: number) => [((i + 0.5) * width) / desks.length, 0.73 * height] as const;
   return (
-    <Chip
-      x={0.7 * width}
-      y={0.29 * height}
-      text={`${id} is in both quorums,\nso ${rescued.name} keeps the seat`}
-      hue="good"
-      look="solid"
-      size={width > 500 ? 18 : 13}
-    />
+    <>
+      <Chip
+        x={0.7 * width}
+        y={0.29 * height}
+        text={`${id} is in both quorums,\nso ${rescued.name} keeps the seat`}
+        hue="good"
+        look="solid"
+        size={width > 500 ? 18 : 13}
+      />
+      {width > 500 && Math.abs(from - to) === 1 && (
+        <Arrow from={pointOf(from)} to={pointOf(to)} gap={50} width={5} hue="good" />
+      )}
+    </>
   );
 }
 
@@ -201,7 +210,7 @@ function Counter({ width, height }: PictureProps<Airport>) {
 }
 
 function Picture(picture: PictureProps<Airport>) {
-  const { facts, width, height, time, deciding } = picture;
+  const { facts, width, height, time, deciding, messages } = picture;
   const { you, isCutEitherWay, actionOn } = useEnvironment();
   const span = width / facts.desks.length;
   const isDisputed = you === null && facts.verdicts[0] === "two values";
@@ -211,6 +220,13 @@ function Picture(picture: PictureProps<Airport>) {
     facts.members.accepted.length === 0 &&
     facts.desks.every(({ role }) => role !== "candidate") &&
     facts.desks.some(({ id }) => actionOn({ type: "node", id }));
+  const copies = deliveriesIn(
+    messages.filter(
+      ({ from, to, label }) =>
+        you === null && /^(?:accept |promise)/.test(label) && !isCutEitherWay(from, to),
+    ),
+    facts.desks,
+  ).filter(({ slot }) => slot === 1);
   const scale = width > 500 ? 1.45 : 1;
   return (
     <g>
@@ -219,6 +235,16 @@ function Picture(picture: PictureProps<Airport>) {
       {deciding !== null && <Reports {...picture} />}
       {isUntested && <Survivors {...picture} />}
       {isDisputed ? <Missing {...picture} /> : you === null && <Witness {...picture} />}
+      {copies.map(({ id, name, from, to, progress }) => (
+        <At
+          key={id}
+          x={(from + progress * (to - from) + 0.5) * span}
+          y={0.74 * height}
+          scale={1.8 * scale}
+        >
+          <CarryOn hue={commandHue(name)} />
+        </At>
+      ))}
       {facts.desks.map((desk, i) => {
         const {
           id,
@@ -249,7 +275,9 @@ function Picture(picture: PictureProps<Airport>) {
               ) : bag ? (
                 <Suitcase bag={bag} width={62} height={46} hasBallots />
               ) : (
-                <Text y={10} text="empty" hue="gray" weight={500} size={13} />
+                copies.length === 0 && (
+                  <Text y={10} text="empty" hue="gray" weight={500} size={13} />
+                )
               )}
             </At>
             {you !== null && deciding === null && desk.replaced !== null && (

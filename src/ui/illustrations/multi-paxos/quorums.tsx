@@ -26,8 +26,8 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
   const isWide = width > 500;
   const [phase1, phase2] = quorums;
   const running = desks.filter(({ role }) => role !== "down");
-  const hasLeader = running.some(({ role }) => role === "leader");
-  const isStuck = running.length < (hasLeader ? phase2 : Math.max(phase1, phase2));
+  const leader = running.find(({ role }) => role === "leader");
+  const isStuck = running.length < (leader ? phase2 : Math.max(phase1, phase2));
   const floor = height - 2 * ROW - 4;
   const middle = floor / 2 + 8;
   const [person, pitch] = isWide ? [70, 160] : [50, 63];
@@ -67,7 +67,9 @@ function Picture({ facts: { desks, quorums }, width, height }: PictureProps<Airp
       {groups.map(({ name, size, first, hue }, row) => {
         const isShort = running.length < size;
         const shortage =
-          row === 1 && hasLeader ? `not needed now` : `needs ${size}, has ${running.length}`;
+          row === 1 && leader
+            ? `${leader.id} did this earlier`
+            : `needs ${size}, has ${running.length}`;
         return (
           <At key={name} y={floor + (row + 0.5) * ROW}>
             <Text x={edgeOf(0) - 8} anchor="end" text={name} hue={hue} size={isWide ? 16 : 13} />

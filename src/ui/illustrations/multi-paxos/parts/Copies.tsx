@@ -1,8 +1,8 @@
-/** This file draws each command in flight as a bag that moves along its slot, from one log to another. */
+/** This file draws each proposal in flight as a small bag that drops into the slot where it will be stored. */
 import type { Desk } from "../../../../protocols/multi-paxos/airport.ts";
-import { At, Envelope, useEnvironment, type Traveler } from "../../kit/index.ts";
+import { At, Envelope, Explained, useEnvironment, type Traveler } from "../../kit/index.ts";
 import { commandHue } from "./hues.ts";
-import { entriesOf } from "./labels.ts";
+import { deliveriesIn } from "./logs.ts";
 import { CarryOn } from "./Luggage.tsx";
 
 interface CopiesProps {
@@ -19,24 +19,22 @@ interface CopiesProps {
 export function Copies({ desks, messages, left, slots, span, yOf }: CopiesProps) {
   const { isCut, isForChild } = useEnvironment();
   const Copy = isForChild ? Envelope : CarryOn;
-  const rowOf = (id: string) => desks.findIndex((desk) => desk.id === id);
-  return messages
-    .filter(
-      ({ from, to, fate }) =>
-        fate === "flying" && !isCut(from, to) && desks[rowOf(to)]?.role !== "down",
-    )
-    .flatMap((one) =>
-      entriesOf(one)
-        .filter(({ slot }) => slot <= slots)
-        .map(({ name, slot }) => (
-          <At
-            key={`${one.id} ${slot}`}
-            x={left + (slot - 0.5) * span}
-            y={yOf(rowOf(one.from) + one.progress * (rowOf(one.to) - rowOf(one.from))) - 4}
-            scale={Math.min(span / 34, (yOf(1) - yOf(0)) / 38)}
-          >
-            <Copy hue={commandHue(name)} />
-          </At>
-        )),
-    );
+  const largest = Math.min(span / 34, (yOf(1) - yOf(0)) / 38, 2.6);
+  const proposals = messages.filter(
+    ({ from, to, label }) => label.startsWith("accept ") && !isCut(from, to),
+  );
+  return deliveriesIn(proposals, desks)
+    .filter(({ slot }) => slot <= slots)
+    .map(({ id, name, slot, from, to, progress }) => (
+      <At
+        key={`${id} ${slot}`}
+        x={left + (slot - 0.5) * span}
+        y={yOf(to + 0.25 * (1 - progress) * Math.sign(from - to))}
+        scale={largest * (0.6 + 0.4 * progress)}
+      >
+        <Explained as="Small bag: a copy of a command, on its way to this slot">
+          <Copy hue={commandHue(name)} />
+        </Explained>
+      </At>
+    ));
 }

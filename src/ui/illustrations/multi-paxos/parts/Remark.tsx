@@ -1,11 +1,25 @@
 /** Draws a server's latest message in a speech bubble. */
+import type { Desk } from "../../../../protocols/multi-paxos/airport.ts";
 import { Bubble, useEnvironment, type Traveler } from "../../kit/index.ts";
+import { entriesOf, verbOf } from "./labels.ts";
 
 /** Breaks a message's label into short lines. */
 const wrapped = (label: string) =>
   label.includes(": ")
     ? label.replace(": ", ":\n").replace(", ", ",\n").replace(" from ", "\nfrom ")
     : label.replace(/ (in |\(|slot)/, "\n$1");
+
+/** Puts a message into a sentence, if the lesson has one for it. */
+function sentenceOf(message: Traveler, { promised, last }: Desk): string | undefined {
+  const [verb, [entry]] = [verbOf(message), entriesOf(message)];
+  if (verb === "prepare") return `Prepare:\nmay I lead\nin ballot ${promised}?`;
+  if (verb === "promise")
+    return entry ? `I promise.\nI have ${entry.name}\nin slot ${entry.slot}.` : "I promise.";
+  if (!entry) return undefined;
+  if (verb === "chosen") return `${entry.name} is\nchosen!`;
+  if (verb !== "accept") return undefined;
+  return `${entry.slot < last ? "Resending:\naccept" : "Accept"} ${entry.name}\nin slot ${entry.slot}!`;
+}
 
 const linkOf = ({ from, to }: Traveler) => [from, to].toSorted().join();
 
@@ -18,11 +32,12 @@ export function lastWordsOf(id: string, messages: readonly Traveler[]): Traveler
 
 interface RemarkProps {
   readonly x: number;
-  readonly id: string;
+  readonly desk: Desk;
   readonly messages: readonly Traveler[];
 }
 
-export function Remark({ x, id, messages }: RemarkProps) {
+export function Remark({ x, desk, messages }: RemarkProps) {
+  const { id } = desk;
   const { isLab, you } = useEnvironment();
   const sent = messages.filter(({ from }) => from === id);
   const latest = sent.at(-1)?.label ?? "";
@@ -45,6 +60,8 @@ export function Remark({ x, id, messages }: RemarkProps) {
   const summary = isBatch ? `accepted slots ${slots.join(", ")}` : last.label;
   // The lab's slot numbers grow too long for a bubble to list two of them.
   const label = isLab ? summary.replace(/: .*,.*/, ": 2 slots") : summary;
+  const sentence = isLab || you !== null ? undefined : sentenceOf(last, desk);
+  const suffix = isLost ? " (lost)" : "";
   return (
     <Bubble
       x={x}
@@ -52,7 +69,11 @@ export function Remark({ x, id, messages }: RemarkProps) {
       side="right"
       max={98}
       size={13}
-      text={`To ${listeners.toSorted().join(", ")}${isLost ? " (lost)" : ""}:\n${wrapped(label)}`}
+      text={
+        sentence
+          ? `${sentence}${isLost ? "\n(message lost)" : ""}`
+          : `To ${listeners.toSorted().join(", ")}${suffix}:\n${wrapped(label)}`
+      }
       hue={isLost || label.startsWith("rejected") ? "bad" : undefined}
     />
   );

@@ -70,7 +70,7 @@ export function Traffic({
   isWide,
   messages,
 }: RoadProps & { readonly messages: readonly Traveler[] }) {
-  const { isForChild, isCutEitherWay } = useEnvironment();
+  const { isForChild, isCutEitherWay, actionOn } = useEnvironment();
   const isOpen = a.role !== "down" && b.role !== "down";
   const receiverOf = ({ to }: Traveler) => (to === a.id ? a : b);
   const isOldNews = (one: Traveler) =>
@@ -93,8 +93,11 @@ export function Traffic({
   if (shown && shown.fate !== "arrived") {
     const isOutbound = shown.from === a.id;
     // A truck on a cut road slows down, so that it stops in front of the scissors.
+    // It stops sooner in an exercise, because the button that heals the link is larger.
+    const isPlayable = actionOn({ type: "link", from: a.id, to: b.id }) !== null;
+    const speed = isPlayable ? 0.1 : 0.4;
     const progress =
-      shown.progress * (isCutEitherWay(a.id, b.id) && shown.progress <= 0.5 ? 0.4 : 1);
+      shown.progress * (isCutEitherWay(a.id, b.id) && shown.progress <= 0.5 ? speed : 1);
     const [left, top] = along(start, end, isOutbound ? progress : 1 - progress);
     return (
       <At key={shown.id} x={left} y={top}>

@@ -1,6 +1,6 @@
 /** This file draws the sizes that the learner drags in the final challenge. */
 import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
-import { At, Chip, color, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
+import { At, Chip, color, Explained, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
 
 /** This is the largest cluster in final-challenge.md. */
 export const MOST_SERVERS = 5;
@@ -48,6 +48,20 @@ export function QuorumSizes({
           <Text y={yOf(label)} text={`any ${size}`} size={span > 70 ? 20 : 13} />
         </At>
       ))}
+      {phase1 + phase2 > desks.length && (
+        <Explained as="Overlap: even from opposite ends, the quorums share a server">
+          <rect
+            x={4}
+            y={edgeOf(desks.length - phase1)}
+            width={width - 8}
+            height={yOf(phase1 + phase2 - desks.length) - yOf(0)}
+            rx={10}
+            strokeWidth={3.5}
+            fillOpacity={0.12}
+            style={{ fill: color("good"), stroke: color("good") }}
+          />
+        </Explained>
+      )}
       <Handle setting="set quorum" at={(size) => [4 + 0.5 * span, edgeOf(size)]} isBare />
       {/* A quorum can't be empty, but the handle still needs two distinct stops. */}
       <Handle

@@ -118,8 +118,16 @@ export function Terminal({
   // After a crash or a rival booking, that answer has to come from her check-in.
   const needsCheckIn = hasHandedOver("c1") || desks.some(({ role }) => role === "down");
   const answer = nodeOf("c1")?.outcomes?.latest;
+  // The plane waits for a passenger who gave up her seat on purpose.
+  const isRebooking = hasHandedOver("c1") && verdicts[0] !== "two values";
+  const hasChecked = (id: string) =>
+    id === "c1" &&
+    isRebooking &&
+    !nodeOf(id)?.waitingSince &&
+    answer?.text.endsWith("Bob") === true;
   const isFlying =
     !isDisputed &&
+    !isRebooking &&
     aboard.includes("c2") &&
     !!answer &&
     (!needsCheckIn || answer.note !== "confirmed");
@@ -215,6 +223,16 @@ export function Terminal({
               size={isWide ? 15 : 13}
             />
           )}
+          {hasChecked(id) && (
+            <Bubble
+              x={0.425 * size}
+              y={2}
+              side="right"
+              text={isForChild ? "It’s Ben’s\nturn!" : "Good, Bob\nhas 12F."}
+              hue="good"
+              size={isWide ? 15 : 13}
+            />
+          )}
           {isEarly && (
             <Bubble
               x={(0.5 - i) * 0.85 * size}
@@ -224,15 +242,19 @@ export function Terminal({
               size={isWide ? 15 : 13}
             />
           )}
-          {!isOutdated(id) && !isRobbed(id) && !isErased(id) && !isRescued(id) && (
-            <Speech
-              id={id}
-              x={(0.5 - i) * 0.85 * size}
-              y={2}
-              side={i === 0 ? "right" : "left"}
-              size={isWide ? 15 : 13}
-            />
-          )}
+          {!isOutdated(id) &&
+            !isRobbed(id) &&
+            !isErased(id) &&
+            !isRescued(id) &&
+            !hasChecked(id) && (
+              <Speech
+                id={id}
+                x={(0.5 - i) * 0.85 * size}
+                y={2}
+                side={i === 0 ? "right" : "left"}
+                size={isWide ? 15 : 13}
+              />
+            )}
         </At>
       ))}
     </>

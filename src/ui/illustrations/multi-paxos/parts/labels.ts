@@ -9,7 +9,7 @@ export const reportedBallotOf = ({ label }: Traveler): string | undefined =>
   / from ballot (\d+)/.exec(label)?.[1];
 
 /** Returns the log entries that a message carries. */
-export const entriesOf = ({ label }: Traveler) =>
+export const entriesOf = ({ label }: Pick<Traveler, "label">) =>
   [...label.matchAll(/(\S+) in slot (\d+)/g)].map(([, name, slot]) => ({
     name: name!,
     slot: Number(slot),

@@ -1,5 +1,7 @@
 /** This file compares and describes the servers' logs. */
 import type { Airport, Desk } from "../../../../protocols/multi-paxos/airport.ts";
+import type { Traveler } from "../../kit/index.ts";
+import { entriesOf } from "./labels.ts";
 
 /** While a server runs phase 1, finds the highest ballot in each slot where the running servers hold different values. */
 export function winnersIn({ desks, verdicts }: Airport): (number | null)[] {
@@ -26,6 +28,26 @@ export function isStale({ role, applied, chart }: Desk, desks: readonly Desk[]):
 /** Returns whether a leader has applied a no-op and the slot that was stuck behind it, and has proposed nothing since. */
 export function hasJustFilledGap({ role, bags, applied, last }: Desk): boolean {
   return role === "leader" && applied === last && bags[last - 2]?.name === "no-op";
+}
+
+/** Returns whether a running server has nothing in this slot, but has an entry in a later one. */
+export const hasGapAt = ({ role, bags, last }: Desk, slot: number): boolean =>
+  role !== "down" && !bags[slot - 1] && last > slot;
+
+/** Lists the entries in flight to a running server's empty slot, with the indexes of their senders and receivers. */
+export function deliveriesIn(
+  messages: readonly Pick<Traveler, "id" | "label" | "fate" | "from" | "to" | "progress">[],
+  desks: readonly Desk[],
+) {
+  return messages.flatMap((one) => {
+    const from = desks.findIndex(({ id }) => id === one.from);
+    const to = desks.findIndex(({ id }) => id === one.to);
+    const receiver = desks[to];
+    if (one.fate !== "flying" || from < 0 || !receiver || receiver.role === "down") return [];
+    return entriesOf(one)
+      .filter(({ slot }) => !receiver.bags[slot - 1])
+      .map((entry) => ({ ...entry, id: one.id, from, to, progress: one.progress }));
+  });
 }
 
 /** Lists each server's entries for screen readers, starting at the slot `first`. */
