@@ -150,7 +150,11 @@ function Picture({ width, height }: PictureProps<null>) {
             <Emblem name="package" x={-152} size={34} />
             <Chip
               x={20}
-              text={`Goal: keep only ${ROOM} events, and still get\nevery package to the right city`}
+              text={
+                isByAge
+                  ? `First, keep only the ${ROOM} newest events.\nWill every package still arrive?`
+                  : `Goal: keep only ${ROOM} events, and still get\nevery package to the right city`
+              }
               hue="warning"
               size={14}
             />

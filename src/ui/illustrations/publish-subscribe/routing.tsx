@@ -22,6 +22,7 @@ import {
 } from "../kit/index.ts";
 import { Thumb } from "../kit/Thumb.tsx";
 import { createDial } from "../kit/use-dial.ts";
+import { Shop } from "./parts/Shop.tsx";
 
 const PRICES = [10, 50, 100, 200];
 const SUBSCRIBERS = [
@@ -131,9 +132,11 @@ function Score({
   readonly hasGoal: boolean;
 }) {
   const sent = copiesOf(filters);
-  const starved = SUBSCRIBERS.find((_, link) => missedBy(filters, link) > 0);
-  if (starved)
-    return <Chip text={`${starved.name} is missing orders!`} hue="bad" look="solid" size={14} />;
+  const starved = SUBSCRIBERS.filter((_, link) => missedBy(filters, link) > 0);
+  if (starved[0]) {
+    const who = starved.length > 1 ? `${starved.length} subscribers are` : `${starved[0].name} is`;
+    return <Chip text={`${who} missing orders!`} hue="bad" look="solid" size={14} />;
+  }
   if (isSolved(filters))
     return <Chip text={`★ ${sent} copies, and none wasted!`} hue="good" look="solid" size={14} />;
   return (
@@ -167,8 +170,9 @@ function Picture({ facts: hasFilters, width, height }: PictureProps<boolean>) {
         <At x={width / scale / 2 + (width > 500 ? 0 : 48)} y={20}>
           <Score filters={filters} hasGoal={hasFilters} />
         </At>
-        <Emblem name="convenience-store" x={left} y={256} size={46} />
-        <Text x={left} y={290} text="Shop" size={13} />
+        <At x={left - 25} y={238}>
+          <Shop width={50} height={42} loss={0} />
+        </At>
         <Arrow from={[left, 234]} to={[left, 217]} hue="blue" />
         {SUBSCRIBERS.map(({ name }, link) => (
           <g key={name} transform={`translate(${left + pitch * (link + 0.5)})`}>

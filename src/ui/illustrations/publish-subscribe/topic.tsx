@@ -31,10 +31,16 @@ import { isRush, WaitingLine } from "./parts/Rush.tsx";
 import { Shop, SHOP } from "./parts/Shop.tsx";
 import { Silence } from "./parts/Silence.tsx";
 import { Customer, Station } from "./parts/Subscribers.tsx";
+import { Trips } from "./parts/Trips.tsx";
 
 /** The broker's top and bottom, the subscribers' top, and the floor. Then the widths of the shop, the sign, and a station. */
 const WIDE = { roof: 62, base: 224, heads: 284, floor: 376, shop: 124, sign: 250, station: 208 };
 const NARROW = { roof: 42, base: 166, heads: 208, floor: 276, shop: 72, sign: 170, station: 116 };
+/** The first scene has no flags, so its broker is shorter, and the copies have farther to fly. */
+const [WIDE_FAN_OUT, NARROW_FAN_OUT] = [
+  { ...WIDE, base: 178 },
+  { ...NARROW, base: 130 },
+];
 const COUPON_VALUE = 20;
 
 /** Returns the messages that carry events or commits, with short labels. Those that match `extra` appear only in flight. */
@@ -60,12 +66,13 @@ function Logs({ facts, width, height }: Pick<PictureProps<Topic>, "facts" | "wid
   const row = (height - 6) / facts.shelves.length;
   return (
     <>
+      <Scenery width={width} height={height} rx={10} fill={isDown ? SCENERY.stone : SCENERY.wall} />
       <rect
         width={width}
         height={height}
         rx={10}
         strokeWidth={2}
-        style={{ fill: isDown ? SCENERY.stone : SCENERY.paper, stroke: EDGE }}
+        style={{ fill: "none", stroke: EDGE }}
       />
       {facts.shelves.map((shelf, p) => (
         <At key={p} y={2 + row * p}>
@@ -85,14 +92,22 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
   const isRescued = order !== undefined && wasRescued(order, facts);
   return (
     <>
-      <Scenery
-        width={width}
-        height={height}
-        rx={10}
-        fill={hasMailers ? SCENERY.grass : SCENERY.sky}
-      />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      {hasMailers && (
+        <Scenery
+          y={0.7 * height}
+          width={width}
+          height={0.3 * height}
+          rx={10}
+          fill={SCENERY.grass}
+        />
+      )}
       <At x={2} y={2}>
-        <Logs facts={facts} width={width - 4} height={hasMailers ? 0.45 * height : height - 4} />
+        <Logs
+          facts={facts}
+          width={hasMailers ? (width > 500 ? 0.7 : 0.67) * width : width - 4}
+          height={hasMailers ? 0.45 * height : height - 4}
+        />
       </At>
       {hasMailers &&
         facts.readers.slice(0, 2).map((reader, i) => (
@@ -101,16 +116,15 @@ function Strip({ facts, width, height }: PictureProps<Topic>) {
           </At>
         ))}
       {hasMailers && order && (
-        <At x={0.84 * width} y={0.75 * height}>
+        <At x={0.86 * width} y={0.75 * height}>
           <Customer order={order} width={width / 3} now={null} isRescued={isRescued} />
           {!isForChild && (isRescued || order.isSkipped) && (
             <Bubble
-              x={-12}
+              x={-4}
               y={width > 500 ? -34 : -28}
-              shift={width > 500 ? -10 : -22}
-              text={isRescued ? "Late, but I got it!" : "Where’s my coupon?"}
+              text={isRescued ? "Late, but\nI got it!" : "Where’s my\ncoupon?"}
               hue={isRescued ? "good" : "bad"}
-              size={width > 500 ? 20 : 13}
+              size={width > 500 ? 24 : 13}
             />
           )}
         </At>
@@ -149,7 +163,9 @@ function Picture(props: PictureProps<Topic>) {
   if (height < 250) return <Strip {...props} />;
   const { broker, readers, orders } = facts;
   const isWide = width > 500;
-  const { roof, base, heads, floor, shop, sign, station } = isWide ? WIDE : NARROW;
+  const [wide, narrow] =
+    facts.focus === "fan-out" ? [WIDE_FAN_OUT, NARROW_FAN_OUT] : [WIDE, NARROW];
+  const { roof, base, heads, floor, shop, sign, station } = isWide ? wide : narrow;
   const isUnseen = deciding !== null;
   const isTakeover = (facts.focus === "steps" || facts.focus === "generations") && you === null;
   const extra = isTakeover
@@ -302,10 +318,10 @@ function Picture(props: PictureProps<Topic>) {
               </At>
             )}
             {isTakeover && reader.expires !== null && (
-              <At x={x - 64} y={(base + heads) / 2 + 2}>
+              <At x={x - (isWide ? 76 : 64)} y={(base + heads) / 2 + 2}>
                 <Silence
                   left={(reader.expires - props.time) / facts.sessionTimeout}
-                  size={isWide ? 36 : 26}
+                  isWide={isWide}
                 />
               </At>
             )}
@@ -329,6 +345,15 @@ function Picture(props: PictureProps<Topic>) {
           </g>
         );
       })}
+      {isRush(facts) && (
+        <At x={margin} y={base + 12}>
+          <Trips
+            batch={facts.batch}
+            width={(width - counter) / 2 - margin - (isWide ? 24 : 8)}
+            height={floor - base - 20}
+          />
+        </At>
+      )}
       <At x={width / 2} y={(base + heads) / 2 + 2}>
         <StartFlag />
       </At>

@@ -1,6 +1,7 @@
 /** The lawn under the subscribers, where the customers wait for their coupons. */
 import type { Topic } from "../../../../protocols/publish-subscribe/topic.ts";
 import { At, Bubble, Emblem, Text, useEnvironment, type PictureProps } from "../../kit/index.ts";
+import { hasOvertaken } from "./customers.ts";
 import { wasRescued } from "./recovery.ts";
 import { LONG_WAIT } from "./Rush.tsx";
 import { Customer } from "./Subscribers.tsx";
@@ -89,7 +90,10 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
   const canSpeak = isWide && !isForChild && focus === "steps" && orders.length === 1;
   const isCleared =
     isWide && focus === "lag" && orders.length < 4 && orders.every(({ coupons }) => coupons > 0);
-  return queueOf(facts, width).map(({ id, x, room, order, earlier }) => {
+  const queue = queueOf(facts, width);
+  // A boast needs the free third of the lawn on the right.
+  const canBoast = focus === "group" && queue.every(({ x }) => x < 0.6 * width);
+  return queue.map(({ id, x, room, order, earlier }) => {
     const isStuck =
       focus === "lag"
         ? time - order.placed > LONG_WAIT
@@ -109,6 +113,17 @@ export function Lawn({ facts, width, time, deciding }: PictureProps<Topic>) {
           isRescued={isRescued}
         />
         {isCleared && <Emblem name="party-popper" x={96} size={44} />}
+        {canBoast && x > 0.4 * width && hasOvertaken(order, orders) && (
+          <Bubble
+            x={isWide ? 64 : 47}
+            side="right"
+            text={
+              isWide ? "I ordered last, and\nI already have mine!" : "I ordered last\nbut got mine!"
+            }
+            hue="blue"
+            size={isWide ? 17 : 13}
+          />
+        )}
         {remark && (
           <Bubble
             x={-92}

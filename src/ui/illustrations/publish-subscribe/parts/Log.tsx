@@ -98,16 +98,23 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const left = isBare ? 14 : isSpelledOut ? 100 : isWide ? 66 : 36;
   const showsStalls = focus === "stalls" || focus === "lab";
   const end = focus === "lag" || showsStalls ? (isWide ? 130 : 66) : 8;
-  // The scenes about one or two orders have room for larger envelopes.
+  // The scenes about a few orders have room for larger envelopes.
   const isCloseUp =
     height > 100 &&
     you === null &&
     length < 4 &&
-    (focus === "steps" || (isWide && focus === "generations"));
-  const slots = isCloseUp ? (focus === "steps" ? 3 : 4) : SLOTS;
+    (focus === "steps" ||
+      (isWide && (focus === "generations" || (focus === null && !isChallenge))));
+  const slots = isCloseUp
+    ? focus === "steps"
+      ? 3
+      : 4
+    : focus === "steps" && length < 4
+      ? 4
+      : SLOTS;
   const pitch = (width - left - end) / slots;
   const size = height > 100 && isWide ? 16 : 13;
-  const floor = height - (isBare ? 0.3 * height : height > 100 ? 30 : 4);
+  const floor = height - (isBare ? (isWide ? 22 : 16) : height > 100 ? 30 : 4);
   const tall = Math.min(isCloseUp ? 90 : isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
   const isNumbered = tall > (focus === "group" ? 30 : 40) && !isBare && !isPlain && !isForChild;
   const numberHeight = Math.min(0.81 * tall, tall - 9);
@@ -119,7 +126,13 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
   const isRed = showsStalls && isStalled;
   // Two runs together have no lawn, so each partition shows its customer.
   const customer = focus === "stalls" && isWide && height > 55 ? entries.at(-1)?.key : undefined;
-  const shownFlags = flags.slice(0, isBare ? 0 : height > 100 ? 2 : 1);
+  // The second scene introduces the log first, and the flag when there's something to commit.
+  const isBeforeFlag =
+    name === "Log" &&
+    !isChallenge &&
+    committed === 0 &&
+    orders.every(({ coupons }) => coupons === 0);
+  const shownFlags = flags.slice(0, isBare || isBeforeFlag ? 0 : height > 100 ? 2 : 1);
   const overflow = length - first - SLOTS;
   const refused = facts.readers.find(({ task }) => task?.commit === "refused")?.task;
   const stale =
@@ -166,7 +179,8 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
             height={tall - 1}
             rx={3}
             strokeWidth={1.2}
-            style={{ fill: "none", stroke: FAINT }}
+            strokeDasharray="5 4"
+            style={{ fill: SURFACE, fillOpacity: 0.45, stroke: FAINT }}
           />
         ),
       )}
@@ -225,7 +239,7 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
         )}
       {entries.map(({ offset, key }) => {
         const area = { x: 3, y: -tall, width: pitch - 6, height: tall - 1 };
-        const isDone = !isBare && shownFlags.every((flag) => offset < flag.offset);
+        const isDone = shownFlags.length > 0 && shownFlags.every((flag) => offset < flag.offset);
         const isSkipped = orders.some(
           (one) => one.isSkipped && one.partition === partition && one.offset === offset,
         );

@@ -12,9 +12,7 @@ export function Refusal({ height, isWide }: { readonly height: number; readonly 
       />
       <Emblem name="shield" y={-height - 4} size={isWide ? 38 : 24} />
       <Chip
-        x={-16}
         y={19}
-        anchor="start"
         text={isWide ? "c1 can’t move the flag back here" : "The flag can’t go back"}
         hue="blue"
         size={isWide ? 14 : 13}

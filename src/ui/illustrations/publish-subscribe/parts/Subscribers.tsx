@@ -19,12 +19,12 @@ import {
   useEnvironment,
   type Mood,
 } from "../../kit/index.ts";
+import { Checklist, type Step } from "./Checklist.tsx";
+import { moodOf, type Purchase } from "./customers.ts";
 import { Letters } from "./Letters.tsx";
 import { comparesDelivery } from "./PushOrPull.tsx";
 import { recoveryOf } from "./recovery.ts";
 import { isRush } from "./Rush.tsx";
-
-const COMMITS = { open: "gray", saved: "good", refused: "blue" } as const;
 
 /** Draws a mailbox that is 48 by 62 units and stands on y = 0. */
 export function Mailbox({ isOn }: { readonly isOn: boolean }) {
@@ -88,7 +88,7 @@ function Copy({ name, width }: { readonly name: string; readonly width: number }
 /** Draws what a mailer is working on: an event, and in some scenes its two steps in order. */
 function Work({ facts, reader: { id, task }, width }: StationProps) {
   const { focus, commitsFirst, batch } = facts;
-  const { nodeOf, isPlanning } = useEnvironment();
+  const { nodeOf, isPlanning, isForChild } = useEnvironment();
   const isDown = nodeOf(id)?.status === "crashed";
   const size = width > 150 ? 16 : 13;
   if (isPlanning)
@@ -107,6 +107,23 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
   const hasSteps = focus === "steps" || (focus === "generations" && !commitsFirst);
   if (focus === "fan-out") return <Copy name={task.name} width={width} />;
   if (!hasSteps && isDown && task.isSent) return null;
+  if (!hasSteps && focus !== "lab") {
+    const [x, y, mark] = width > 150 ? [38, -52, 24] : [22, -39, 16];
+    return (
+      <>
+        <Copy name={task.name} width={width} />
+        {task.isSent && (
+          <Explained
+            as="Done: the mailer sent this event’s coupon"
+            forChild="Done: this card is finished"
+          >
+            <Mark kind="check" x={x} y={y} size={mark} />
+          </Explained>
+        )}
+      </>
+    );
+  }
+  // The lab's counters are too narrow for an envelope.
   if (!hasSteps)
     return (
       <Explained
@@ -125,23 +142,21 @@ function Work({ facts, reader: { id, task }, width }: StationProps) {
   const isRepeat = facts.orders.some(
     ({ key, coupons, mailer }) => key === task.name && coupons > 1 && mailer === id,
   );
+  const send: Step = {
+    text: size > 13 ? `Send to ${task.name}` : "Send",
+    state: task.isSent ? "done" : "open",
+    hue: isRepeat ? "bad" : "good",
+  };
   // A commit is good news only if the coupon went out.
-  const commitHue = task.commit === "saved" && !task.isSent ? "warning" : COMMITS[task.commit];
-  const steps = [
-    { text: "Send", hue: !task.isSent ? "gray" : isRepeat ? "bad" : "good" },
-    { text: task.commit === "refused" ? "Refused" : "Commit", hue: commitHue },
-  ] as const;
-  return (commitsFirst ? steps.toReversed() : steps).map(({ text, hue }, i) => (
-    <Chip
-      key={i}
-      y={size > 13 ? -19 - (1 - i) * 28.2 : -12.5 - (1 - i) * 24}
-      text={size > 13 && text === "Send" ? `Send to ${task.name}` : text}
-      hue={hue}
-      look={hue === "gray" ? "open" : "solid"}
-      size={size > 13 ? 15 : 13}
-      width={0.55 * width}
-    />
-  ));
+  const commit: Step =
+    task.commit === "refused"
+      ? { text: "Refused", state: "refused", hue: "bad" }
+      : {
+          text: isForChild && size === 13 ? "Mark" : "Commit",
+          state: task.commit === "saved" ? "done" : "open",
+          hue: task.isSent ? "good" : "warning",
+        };
+  return <Checklist steps={commitsFirst ? [commit, send] : [send, commit]} width={0.61 * width} />;
 }
 
 /** Draws a subscriber on a counter that is centered on x = 0 and stands on y = 0. */
@@ -172,7 +187,8 @@ export function Station(props: StationProps) {
   const latest = isLab && kind !== "mailer" && status !== "crashed" ? names.at(-1) : undefined;
   // The first scene compares the three subscribers, so a mailer without an event says "nothing" too.
   const heard = kind !== "mailer" ? names : facts.focus === "fan-out" && !reader.task ? [] : null;
-  const copy = facts.focus === "fan-out" && heard ? (reader.task?.name ?? heard.at(-1)) : undefined;
+  const hasCopy = facts.focus === "fan-out" || (facts.focus === null && status !== "crashed");
+  const copy = hasCopy && heard ? (reader.task?.name ?? heard.at(-1)) : undefined;
   const hasMissed = reader.missed.length > 0;
   const blank = hasMissed ? `missed\n${reader.missed.join(", ")}` : "nothing";
   const outcome = status === "up" && !isUnseen ? recoveryOf(facts, reader) : undefined;
@@ -307,11 +323,6 @@ export function CustomerHead({
   return <Head id={name} look={LOOKS[name] ?? 0} {...head} />;
 }
 
-type Purchase = Pick<
-  Topic["orders"][number],
-  "key" | "coupons" | "isSkipped" | "placed" | "served"
->;
-
 /** Draws one coupon, or its outline if it's missing. A narrow one shows how many there are. */
 function Coupon({
   order: { coupons, isSkipped },
@@ -397,21 +408,13 @@ export function Customer({
   isStuck,
   isRescued,
 }: CustomerProps) {
-  const { key, coupons, placed, served } = order;
+  const { key, placed, served } = order;
   const isWide = width > 150;
   // The first of two coupons for one order is legitimate.
   const shown = [...earlier, order].flatMap((one) =>
     isWide && one.coupons > 1 ? [{ ...one, coupons: 1 }, one] : [one],
   );
-  const mood = shown.some(({ isSkipped }) => isSkipped)
-    ? "sad"
-    : coupons > 0
-      ? coupons > 1
-        ? "waiting"
-        : "happy"
-      : isStuck
-        ? "worried"
-        : "neutral";
+  const mood = moodOf([...earlier, order], isStuck === true);
   const wait = now === null || served !== null ? null : `${((now - placed) / 1e6).toFixed(1)} s`;
   const face = isWide
     ? -Math.max(tally ? 52 : 36, 25 * shown.length + 2)
