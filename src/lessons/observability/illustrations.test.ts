@@ -44,6 +44,15 @@ test.each([
   expect(factsOf<Bedroom>("2-slow", time, "sli").history.at(-1)?.good).toBe(good);
 });
 
+test.each([
+  [1.05, {}],
+  [1.35, { web: "waiting", cart: "waiting", db: "working" }],
+  [1.53, { web: "waiting", pay: "working" }],
+  [1.9, {}],
+])("at %d s, only the deepest busy service works, and its callers wait", (time, activities) => {
+  expect(factsOf<Shop>("1-one-order", time, "reports").activities).toEqual(activities);
+});
+
 test("the first order's span IDs differ, and each parent ID is the caller's span ID", () => {
   const { evidence } = factsOf<Shop>("1-one-order", 2.1, "spans");
   const tracks = evidence.type === "notes" ? evidence.tracks : [];

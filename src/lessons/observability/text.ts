@@ -66,6 +66,7 @@ export const childNames = {
   "emblem file-cabinet": "bread",
   "emblem credit-card": "fire",
   "emblem bank": "package",
+  "One order’s timeline": "The notes about Mia’s pizza",
   "self time": "working",
   call: "help!",
   "call #d4ac": "star tag",

@@ -1,5 +1,6 @@
 /** Collects the facts for the picture of the shop. The evidence on its board is only what the services have reported. */
 import {
+  contextOf,
   figureMetric,
   maxLatency,
   MILLISECOND,
@@ -12,6 +13,7 @@ import {
 import { finishedTraces, spansInFlight } from "./close-ups.ts";
 import { burnRate, latestLines, total, type Collector, type Trace } from "./collector.ts";
 import { latestTrace, panel } from "./dashboard.ts";
+import type { Service } from "./service.ts";
 import { CALLS, EMBLEMS, FRONT, SERVICES } from "./shop.ts";
 import { formatId, isBad, rateIn, traceInk } from "./telemetry.ts";
 import { logTexts } from "./text.ts";
@@ -76,6 +78,9 @@ export interface Road {
   readonly latency: Micros;
 }
 
+/** What a service is doing for its latest request. */
+export type Activity = "working" | "waiting";
+
 export interface Shop {
   readonly services: readonly {
     readonly id: NodeId;
@@ -92,6 +97,8 @@ export interface Shop {
   /** The sampling rate and the roads, if the learner can change them. */
   readonly rate?: number;
   readonly roads?: readonly Road[];
+  /** What each busy service is doing, if the picture follows a single order. */
+  readonly activities?: Readonly<Record<NodeId, Activity>>;
 }
 
 /** The lengths of the two spans that Web waits for, in milliseconds. */
@@ -148,7 +155,7 @@ const shopWith = (
   id: string,
   title: string,
   evidenceOf: (ops: Collector, world: World) => Evidence,
-  settingsOf?: (world: World) => Pick<Shop, "rate" | "roads">,
+  settingsOf?: (world: World) => Pick<Shop, "rate" | "roads" | "activities">,
 ) =>
   panel(id, (ops, world): Illustration<Shop> => ({
     type: "illustration",
@@ -234,6 +241,16 @@ const notesOf =
 
 const withRate = ({ settings }: World) => ({ rate: rateIn(settings) });
 
+function withActivities(world: World) {
+  const activities: Record<NodeId, Activity> = {};
+  for (const id of SERVICES) {
+    const job = contextOf<Service>(world.node(id))?.jobs.at(-1);
+    // Until its first call, a job awaits the timer that is named after its own span.
+    if (job) activities[id] = job.awaits === job.context.span ? "working" : "waiting";
+  }
+  return { activities };
+}
+
 function withRoads(world: World) {
   const roadsTo = (from: NodeId, to: NodeId): Road[] => {
     const { conditions } = world.network.link(world.node(from).index, world.node(to).index)!;
@@ -291,9 +308,9 @@ export const pictures = [
     title: "What do the reports say?",
     facts: { ...caseIn(world), evidence: currentEvidence(world), isLab: true },
   })),
-  shopWith("reports", "Follow the order", notesOf("reports")),
-  shopWith("notes", "Follow the order", notesOf("tags")),
-  shopWith("spans", "Follow the order", notesOf("spans")),
+  shopWith("reports", "Follow the order", notesOf("reports"), withActivities),
+  shopWith("notes", "Follow the order", notesOf("tags"), withActivities),
+  shopWith("spans", "Follow the order", notesOf("spans"), withActivities),
   shopWith("slo", "Worth waking up? The 99% target allows 1% bad", budgetOf("slo")),
   shopWith("budget", "Worth waking up? See how long the budget lasts", budgetOf("burn")),
   shopWith("sampled", "Which orders leave a trace?", (ops) => ({
@@ -301,7 +318,7 @@ export const pictures = [
     ...tallyOf(ops),
     kept: ops.traces.filter((trace) => trace.some(isBad)).length,
   })),
-  shopWith("good-trace", "Follow the order", timelinesOf(["good"])),
+  shopWith("good-trace", "One order’s timeline", timelinesOf(["good"])),
   shopWith("bad-trace", "Who did it?", pinnedTraceOf),
   shopWith("both", "A good order and a bad one", timelinesOf(["good", "bad"])),
   shopWith("self-time", "Working or waiting?", timelinesOf(["bad"], true)),

@@ -311,7 +311,7 @@ function Board({ facts, width, height }: PictureProps<CaseBoard>) {
         {order?.tracks.map(({ service: id, spans, failed }, i) => (
           <At key={id} y={row * (i + 0.5)}>
             <Pressable
-              label={`Read ${nameOf(id)}’s log`}
+              label={`Read ${nameOf(id)}’${nameOf(id).endsWith("s") ? "" : "s"} log`}
               onPress={() => setPicked({ period, service: id })}
             >
               <Target

@@ -10,6 +10,7 @@ import {
   Person,
   SCENERY,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
@@ -39,12 +40,13 @@ interface Size {
 /** Draws a time series that rises from the origin, which is at its bottom center. */
 function Line({ hasSpike, width, height }: Size & { readonly hasSpike: boolean }) {
   const levels = [0, 0.12, 0, 0.1, ...(hasSpike ? [1, 0.85, 1] : [0, 0.12, 0.05])];
+  const points = levels.map((level, i) => `${(i / 6 - 0.5) * width},${-level * height}`).join(" ");
+  const hue = hasSpike ? "bad" : "blue";
   return (
-    <polyline
-      points={levels.map((level, i) => `${(i / 6 - 0.5) * width},${-level * height}`).join(" ")}
-      strokeWidth={3}
-      style={{ fill: "none", stroke: color(hasSpike ? "bad" : "blue") }}
-    />
+    <>
+      <polygon points={`${points} ${width / 2},0`} style={{ fill: tint(hue, 0.3) }} />
+      <polyline points={points} strokeWidth={3} style={{ fill: "none", stroke: color(hue) }} />
+    </>
   );
 }
 
@@ -52,6 +54,7 @@ function Charts({ series, width, height }: Size & { series: ReturnType<typeof se
   const columns = Math.min(series.length, series.length === 4 ? 2 : 3);
   const [wide, tall] = [width / columns, height / Math.ceil(series.length / columns)];
   const size = width > 500 ? 16 : 13;
+  const face = Math.min(72, wide / 5, tall - 2.1 * size);
   return series.map(({ names, hasSpike }, i) => (
     <At key={names.join()} x={((i % columns) + 0.5) * wide} y={Math.floor(i / columns) * tall}>
       <Panel
@@ -61,9 +64,20 @@ function Charts({ series, width, height }: Size & { series: ReturnType<typeof se
         height={tall - 4}
         hue={hasSpike ? "bad" : undefined}
       />
-      <Text y={size - 1} text={names.join(", ") || "All errors"} size={size} />
-      <At y={tall - 10}>
-        <Line hasSpike={hasSpike} width={0.8 * wide} height={tall - 2 * size - 10} />
+      <Text
+        y={size - 1}
+        text={names.join(", ") || "Errors over time, for all customers"}
+        size={size}
+      />
+      <Head
+        look={i % 2}
+        mood={hasSpike ? "sad" : "happy"}
+        x={10 + 0.6 * face - wide / 2}
+        y={tall / 2 + 0.6 * size}
+        size={face}
+      />
+      <At x={0.65 * face} y={tall - 10}>
+        <Line hasSpike={hasSpike} width={wide - 1.3 * face - 28} height={tall - 2 * size - 10} />
       </At>
     </At>
   ));

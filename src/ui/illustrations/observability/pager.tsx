@@ -28,22 +28,29 @@ const STOPS = Array.from({ length: MAX_RATE }, (_, i) => i + 1);
 interface NightProps {
   readonly rate: number;
   readonly isAwake: boolean;
-  readonly length: number;
+  /** The thickness of one coin. */
+  readonly unit: number;
   readonly size: number;
 }
 
-/** Draws a bug's burn rate above the origin, and the engineer's bed below it. */
-function Night({ rate, isAwake, length, size }: NightProps) {
+/** Draws a bug's burn rate as a stack of coins above the origin, and the engineer's bed below it. */
+function Night({ rate, isAwake, unit, size }: NightProps) {
+  const paint = isAwake
+    ? { fill: SCENERY.sun, stroke: color("warning") }
+    : { fill: tint("bad", 0.45), stroke: color("bad") };
   return (
     <>
-      <rect
-        x={-size}
-        y={-length}
-        width={2 * size}
-        height={length}
-        rx={4}
-        style={{ fill: tint("orange", isAwake ? 0.25 : 0.8), stroke: color("orange") }}
-      />
+      {Array.from({ length: rate }, (_, i) => (
+        <rect
+          key={i}
+          x={-1.2 * size + ((i * 5) % 3) - 1}
+          y={-(i + 1) * unit}
+          width={2.4 * size}
+          height={unit}
+          rx={unit / 2}
+          style={paint}
+        />
+      ))}
       <Explained
         as={
           isAwake
@@ -51,7 +58,7 @@ function Night({ rate, isAwake, length, size }: NightProps) {
             : "No alert: the bug burns coins for a day"
         }
       >
-        <Emblem name={isAwake ? "alarm-clock" : "fire"} y={-length - size} size={2 * size} />
+        <Emblem name={isAwake ? "alarm-clock" : "fire"} y={-rate * unit - size} size={2 * size} />
       </Explained>
       <Text y={0.9 * size} text={`${rate}×`} size={size} />
       <At y={3.6 * size} scale={size / 18}>
@@ -96,7 +103,7 @@ function Picture({ width, height }: PictureProps<null>) {
         x={14}
         y={3.1 * size}
         anchor="start"
-        text={`Your line: ${limit}× = ${limit}% bad = ${100 - limit}% good`}
+        text={`Wake up if over ${limit}% of orders are bad.`}
         hue="blue"
         size={size}
       />
@@ -108,7 +115,7 @@ function Picture({ width, height }: PictureProps<null>) {
       />
       {RATES.map((rate, i) => (
         <At key={rate} x={6 + step * (i + 0.5)} y={ground}>
-          <Night rate={rate} isAwake={rate > limit} length={rate * unit} size={size} />
+          <Night rate={rate} isAwake={rate > limit} unit={unit} size={size} />
         </At>
       ))}
       <path

@@ -20,12 +20,13 @@ import { Floor } from "./parts/Floor.tsx";
 import { Hat } from "./parts/Hat.tsx";
 import { Incoming } from "./parts/Incoming.tsx";
 import { Budget, Counts, Logs } from "./parts/Metrics.tsx";
+import { Notes } from "./parts/Notes.tsx";
 import { Paper } from "./parts/Paper.tsx";
 import { Roads } from "./parts/Roads.tsx";
 import { Sampled } from "./parts/Sampled.tsx";
 import { Sampler } from "./parts/Sampler.tsx";
 import { describeScheme, Scheme } from "./parts/Scheme.tsx";
-import { Notes, Pieces, Timelines } from "./parts/Traces.tsx";
+import { Pieces, Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
 /** The height of the sampling rate, under the evidence. */

@@ -68,20 +68,22 @@ function Picture({ width, height }: PictureProps<null>) {
           <path d={`M2 0 H${width - 2}`} strokeWidth={4} style={{ stroke: color(hue) }} />
           <Chip x={size} anchor="start" text={name} hue={hue} look="solid" size={size} />
           <Text {...words} y={0.13 * height} text={below} weight={bad > limit ? 800 : 500} />
-          <At x={personX} y={0.16 * height} opacity={bad > limit ? 1 : 0.4}>
+          <At x={personX} y={0.16 * height}>
             <Person
               id={id}
               {...(id === "ops" && { look: YOUR_LOOK, shirt: "indigo" })}
-              mood={id === "ops" ? "worried" : "sad"}
+              mood={bad <= limit ? "happy" : id === "ops" ? "worried" : "sad"}
               size={4.2 * size}
             />
-            <Emblem name={emblem} x={1.8 * size} y={size} size={2.2 * size} />
+            {bad > limit && (
+              <Emblem name={emblem} x={1.4 * size} y={1.2 * size} size={2.2 * size} />
+            )}
           </At>
         </At>
       ))}
       <g transform={`translate(${balloonX} ${yOf(bad)})`}>
-        <Emblem name="balloon" x={size} y={-2.3 * size} size={3.8 * size} />
-        <Emblem name="package" size={2.2 * size} />
+        <Emblem name="balloon" x={0.4 * size} y={-2.3 * size} size={3.8 * size} />
+        <Chip text={percentOf(bad)} hue="blue" look="solid" size={Math.max(13, 0.85 * size)} />
       </g>
       <Thumb
         dial={createDial("Good orders", STOPS, [bad, setBad], percentOf)}

@@ -1,5 +1,5 @@
 /** The shop floor: a customer, five workers at their desks, and the calls and reports that they send. */
-import type { Shop } from "../../../../protocols/observability/evidence.ts";
+import type { Activity, Shop } from "../../../../protocols/observability/evidence.ts";
 import {
   along,
   Arrow,
@@ -24,7 +24,7 @@ import {
   type Traveler,
 } from "../../kit/index.ts";
 import { delayOf } from "./delays.ts";
-import { TRACE_ID } from "./Traces.tsx";
+import { TRACE_ID } from "./Notes.tsx";
 import { lookOf, useReactions, type Reaction } from "./workers.ts";
 
 /** Where everyone stands, as fractions of the floor. */
@@ -84,13 +84,14 @@ interface DeskProps extends Reaction {
   readonly service: Shop["services"][number];
   readonly isWide: boolean;
   readonly hasTag: boolean;
+  readonly activity: Activity | undefined;
   readonly isDeciding: boolean;
   readonly isLab: boolean;
 }
 
-/** Draws a service as a worker behind a desk, with the tag of its latest span. Its face shows only what the board does. */
+/** Draws a service as a worker behind a desk, with the tag of its latest span. Its face never gives away a bug. */
 function Desk(props: DeskProps) {
-  const { service, mood, says, verdict, isWide, hasTag, isDeciding, isLab } = props;
+  const { service, mood, says, verdict, activity, isWide, hasTag, isDeciding, isLab } = props;
   const { id, emblem } = service;
   const { nodeOf, isCut } = useEnvironment();
   const view = nodeOf(id)?.view;
@@ -115,7 +116,7 @@ function Desk(props: DeskProps) {
       width={2 * half + 8}
       height={size + 24}
     >
-      {verdict && (
+      {(verdict || activity === "working") && (
         <ellipse
           cy={10 - size / 2}
           rx={1.2 * half}
@@ -153,6 +154,15 @@ function Desk(props: DeskProps) {
           />
         </Explained>
       )}
+      {activity && !hasTag && (
+        <Chip
+          y={33}
+          text={activity}
+          hue={activity === "working" ? "blue" : "gray"}
+          look={activity === "working" ? "solid" : "soft"}
+          size={13}
+        />
+      )}
       {isDown && <Mark kind="cross" x={half - 4} y={12 - size} />}
       {isMuted && (
         <Clickable
@@ -189,24 +199,20 @@ interface FloorProps {
 export function Floor({ facts, messages, isDeciding, width, height, boardX }: FloorProps) {
   const { services, evidence, isLab } = facts;
   const reactionOf = useReactions(facts);
-  const { you, nodeOf, plan, isForChild } = useEnvironment();
+  const { you, nodeOf, plan, isCutEitherWay } = useEnvironment();
   const isWide = width > 500;
   const half = isWide ? 52 : 36;
 
   const hasTags = evidence.type === "notes" && evidence.hasTags;
-  // Once the spans are on the board, each call also shows the span ID that it carried.
-  const spans =
-    evidence.type === "notes" && evidence.tag && isWide && !isForChild ? evidence.tracks : [];
   const isFixed = facts.buggy !== null && facts.rolledBack === facts.buggy;
   const hasIncident = !isLab && !isFixed && nodeOf("ops")?.stateName === "alerting";
   // A scene fast-forwards through its traffic, so a reaction to each order would flicker.
   const mood = hasIncident ? "worried" : isFixed ? "happy" : "neutral";
   const steadyMood = facts.hasTraffic && !isLab ? mood : undefined;
-  // The arrows lead back to the culprit, so they wait until the log has named it.
-  const lines = evidence.type === "logs" ? evidence.lines : [];
-  const order = lines.findLast(({ isCause }) => isCause)?.id;
-  const isFailing = (pair: readonly string[]) =>
-    pair.every((id) => lines.some((line) => line.id === order && line.service === id));
+  const errors = evidence.type === "counts" && evidence.counter === "errors" ? evidence.counts : [];
+  const isFailing = ([a, b]: readonly [string, string]) =>
+    !isCutEitherWay(a, b) &&
+    [a, b].every((id) => errors[services.findIndex((one) => one.id === id)]);
   const spots = isLab ? LAB_SPOTS : SPOTS;
   const customers = isLab ? ["c1", "c2"] : ["c1"];
   const at = (id: string): Point => [
@@ -262,6 +268,7 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
             {...reactionOf(service.id)}
             isWide={isWide}
             hasTag={hasTags}
+            activity={facts.activities?.[service.id]}
             isDeciding={isDeciding}
             isLab={isLab}
           />
@@ -273,33 +280,10 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
           const [x, y] = along(startOf(a, b), [at(b)[0] - half, at(b)[1] + 10], 0.5);
           return <Emblem key={b} name="snail" x={x} y={y - 20} size={30} />;
         })}
-      {pairs.map(([a, b]) => {
-        const parentId = spans.find(({ service }) => service === b)?.parentId;
-        const [x, y] = along(startOf(a, b), [at(b)[0] - half, at(b)[1] + 10], 0.5);
-        // Web's links are diagonal, so their labels move away from the arrowheads.
-        const dx = a === "web" ? -14 : 0;
-        const dy = y < height / 2 ? -22 : 22;
-        return (
-          parentId && (
-            <Text
-              key={`${a} ${b}`}
-              x={x + dx}
-              y={y + dy}
-              text={`+ span ${parentId}`}
-              size={13}
-              hue="blue"
-            />
-          )
-        );
-      })}
       {pairs.filter(isFailing).map(([a, b]) => (
-        <Arrow
-          key={b}
-          from={[at(b)[0] - half, at(b)[1] + 10]}
-          to={startOf(a, b)}
-          hue="bad"
-          width={4}
-        />
+        <Explained key={b} as="Red arrow: an error spreads to the caller">
+          <Arrow from={[at(b)[0] - half, at(b)[1] + 10]} to={startOf(a, b)} hue="bad" width={5} />
+        </Explained>
       ))}
       {pairs.map(([a, b]) => (
         <Link

@@ -6,6 +6,7 @@ import {
   color,
   Emblem,
   Explained,
+  Head,
   hueOf,
   Mark,
   Text,
@@ -14,6 +15,7 @@ import {
 } from "../../kit/index.ts";
 import { outcomeAt, OutcomeMark, OUTCOMES } from "./OutcomeMark.tsx";
 import { Paper, type SheetProps } from "./Paper.tsx";
+import { lookOf } from "./workers.ts";
 
 const MAX_PARCELS = 24;
 /** A full bar stands for at least this count, so that a single error looks small. */
@@ -191,43 +193,36 @@ export function Counts({
   );
 }
 
-/** Draws the latest log lines. If one names a cause, the lines about other orders fade. */
+/** Draws the latest log lines, each beside the service that wrote it. */
 export function Logs({ evidence: { lines }, width, height }: SheetProps<"logs">) {
-  const step = (height - 12) / 6;
-  const size = width > 450 ? 16 : 13;
-  const cause = lines.findLast(({ isCause }) => isCause);
+  const size = width > 450 ? 20 : 13;
+  const top = 2 * size;
+  const step = Math.min(3.6 * size, (height - top - 6) / (lines.length || 1));
+  const face = 0.7 * step;
   return (
     <>
       <Paper width={width} height={height} />
-      {lines.length === 0 && (
+      {lines.length === 0 ? (
         <At x={width / 2} y={0.42 * height}>
           <Emblem name="magnifying-glass-tilted-left" size={0.4 * height} />
           <Text y={0.34 * height} text="No errors in the log" hue="gray" size={17} />
         </At>
+      ) : (
+        <Text x={10} y={1.1 * size} anchor="start" text="The log" size={size} hue="indigo" />
       )}
-      {lines.map((line, i) => (
-        <At key={i} y={8 + step * (i + 0.5)} opacity={cause && cause.id !== line.id ? 0.4 : 1}>
-          {line === cause && (
-            <>
-              <rect
-                x={3}
-                y={-step / 2}
-                width={width - 6}
-                height={step}
-                rx={5}
-                style={{ fill: tint("bad") }}
-              />
-              <Chip x={width - 10} anchor="end" text="the cause" hue="bad" look="solid" size={13} />
-            </>
-          )}
-          <Chip x={8} anchor="start" text={line.id} hue={hueOf(line.ink)} size={13} />
-          <Text
-            x={70}
-            anchor="start"
-            text={`${line.service}: ${line.text}`}
-            size={size}
-            weight={line === cause ? 800 : 550}
+      {lines.map(({ id, ink, service, text }, i) => (
+        <At key={i} y={(top + height - 6) / 2 + step * (i - (lines.length - 1) / 2)}>
+          <rect
+            x={6}
+            y={2 - step / 2}
+            width={width - 12}
+            height={step - 4}
+            rx={8}
+            style={{ fill: tint("bad", 0.12) }}
           />
+          <Head id={service} look={lookOf(service)} mood="worried" x={14 + face / 2} size={face} />
+          <Text x={28 + face} anchor="start" text={`${service}: ${text}`} size={size} />
+          <Chip x={width - 14} anchor="end" text={id} hue={hueOf(ink)} size={13} />
         </At>
       ))}
     </>

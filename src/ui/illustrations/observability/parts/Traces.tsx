@@ -18,79 +18,9 @@ import {
 import { formatDuration } from "./duration.ts";
 import { OUTCOMES } from "./OutcomeMark.tsx";
 import { Paper, type SheetProps } from "./Paper.tsx";
-
-export const TRACE_ID = "Trace ID: a random number that groups related reports";
+import { spanHueOf } from "./workers.ts";
 
 const parentOf = ({ parentId }: Track) => (parentId ? `parent ${parentId}` : "no parent");
-
-/** Draws one note for each service that has reported, and an empty spot for the others. */
-export function Notes({ evidence: { tracks, tag }, services, width, height }: SheetProps<"notes">) {
-  const { isForChild } = useEnvironment();
-  const step = width / services.length;
-  const [tall, x, size] = [height - 8, step / 2 - 2, step > 80 ? 16 : 13];
-  const notes = services.map(({ id, emblem }, i) => {
-    const track = tracks.find(({ service }) => service === id);
-    const isSpan = track && tag && !isForChild;
-    return (
-      <At key={id} x={i * step + 2} y={4} opacity={track ? 1 : 0.65}>
-        <Paper width={step - 5} height={tall} />
-        <Text x={x} y={0.12 * tall} text={id} size={size} weight={800} />
-        {track && tag ? (
-          <Explained as={TRACE_ID} forChild="Tag: says which pizza a note is about">
-            <Chip
-              x={x}
-              y={0.3 * tall}
-              text={tag.id}
-              hue={hueOf(tag.ink)}
-              look="solid"
-              size={size}
-            />
-          </Explained>
-        ) : (
-          <Emblem name={emblem} x={x} y={0.4 * tall} size={0.28 * tall} />
-        )}
-        {isSpan && (
-          <>
-            <Text x={x} y={0.48 * tall} text={`span ${track.spanId}`} size={size} hue="blue" />
-            <Text x={x} y={0.61 * tall} text={parentOf(track)} size={size} weight={550} />
-            <Text
-              x={x}
-              y={0.82 * tall}
-              text={`${track.spans[0]!.join("–")} ms`}
-              max={step - 12}
-              size={size}
-            />
-          </>
-        )}
-        {track && !isSpan && (
-          <Text
-            x={x}
-            y={0.76 * tall}
-            text={
-              isForChild
-                ? formatDuration(track.ms, true).replace(" ", "\n")
-                : `took\n${track.ms} ms`
-            }
-            size={size}
-          />
-        )}
-      </At>
-    );
-  });
-  return (
-    <>
-      {notes}
-      {tracks.length === 0 && (
-        <Chip
-          x={width / 2}
-          y={0.78 * height}
-          text={isForChild ? "No one has sent a note yet" : "No service has reported yet"}
-          size={size}
-        />
-      )}
-    </>
-  );
-}
 
 interface WaterfallProps extends Omit<SheetProps<"timelines">, "evidence"> {
   readonly timeline: Timeline;
@@ -250,6 +180,7 @@ function Waterfall({
         const isSlow = splits ? selfMs === most : isSuspect;
         const showsFailure = failed && !splits;
         const hue = showsFailure ? OUTCOMES.failed.hue : isSlow ? OUTCOMES.slow.hue : "blue";
+        const fill = showsSpanIds ? shade(spanHueOf(service)) : isSuspect ? shade(hue) : color(hue);
         const indent = 8 + depthOf(service) * (isWide ? 12 : 6);
         const name = { x: indent + (isWide ? 25 : 0), anchor: "start" } as const;
         const first = bar(spans[0]!);
@@ -265,7 +196,13 @@ function Waterfall({
             )}
             <Text {...name} y={showsSpanIds ? -8 : 0} text={service} size={size} />
             {showsSpanIds && (
-              <Text {...name} y={9} text={parentOf(track)} size={size} weight={500} />
+              <Text
+                {...name}
+                y={9}
+                text={parentOf(track)}
+                size={size}
+                hue={spanHueOf(callerOf(service))}
+              />
             )}
             {spans.map((span, n) => (
               <Explained
@@ -279,7 +216,7 @@ function Waterfall({
                 }
                 forChild={hue === "blue" && "Bar: how long one cook took"}
               >
-                <rect {...bar(span)} style={{ fill: isSuspect ? shade(hue) : color(hue) }} />
+                <rect {...bar(span)} style={{ fill }} />
               </Explained>
             ))}
             {showsSpanIds && (
@@ -391,7 +328,7 @@ export function Timelines({
   ));
 }
 
-/** Draws each trace as a small waterfall, in which a missing span is a question mark. */
+/** Draws each trace as a small waterfall, in which a missing span is a dotted line. */
 export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
   const step = width / Math.max(1, traces.length);
   const { isForChild } = useEnvironment();
@@ -406,14 +343,19 @@ export function Pieces({ evidence: { traces }, services, width, height }: SheetP
       {services.map((service, n) => {
         const spans = tracks.find((one) => one.service === service.id)?.spans;
         return (
-          <At key={service.id} x={icon + 9} y={31 + row * (n + 0.5)} opacity={spans ? 1 : 0.35}>
-            <Emblem name={service.emblem} x={-icon / 2 - 4} size={icon} />
+          <At key={service.id} x={icon + 9} y={31 + row * (n + 0.5)}>
+            {spans && <Emblem name={service.emblem} x={-icon / 2 - 4} size={icon} />}
             {!spans && (
               <Explained
                 as="Missing span: this trace has nothing from that service"
-                forChild="Question mark: a missing note"
+                forChild="Dotted line: a missing note"
               >
-                <Mark kind="unknown" x={(step - icon - 20) / 2} size={0.85 * icon} />
+                <path
+                  d={`M${-icon} 0 H${step - icon - 22}`}
+                  strokeWidth={2}
+                  strokeDasharray="1 6"
+                  style={{ stroke: FAINT }}
+                />
               </Explained>
             )}
             {spans?.map(([from, to]) => (

@@ -1,11 +1,16 @@
 /** Decides how the five workers look, and how they react to the evidence. */
 import type { Shop } from "../../../../protocols/observability/evidence.ts";
-import { useEnvironment, type Mood } from "../../kit/index.ts";
+import { useEnvironment, type Hue, type Mood } from "../../kit/index.ts";
 import { causeIn } from "./cause.ts";
 
 const LOOKS: Readonly<Record<string, number>> = { web: 3, cart: 5, db: 6, pay: 2, bank: 4 };
 
 export const lookOf = (id: string): number => LOOKS[id] ?? 0;
+
+const SPAN_HUES: Readonly<Record<string, Hue>> = { web: "blue", cart: "green", pay: "purple" };
+
+/** Returns the color that matches a span's ID with its children's parent IDs. A span without children is gray. */
+export const spanHueOf = (id: string): Hue => SPAN_HUES[id] ?? "gray";
 
 export interface Reaction {
   readonly mood: Mood;
@@ -31,6 +36,7 @@ export function useReactions(facts: Shop): (id: string) => Reaction {
         : { mood: "sad", says: "I was framed!", verdict: "Blamed!" };
     }
     if (errors[services.findIndex((one) => one.id === id)]) return { mood: "worried" };
+    if (facts.activities?.[id] === "waiting") return { mood: "waiting" };
     if (isAlerting) return { mood: "neutral" };
     if (id === "web" && !isLab && isCut("c1", id))
       return { mood: "happy", says: "No complaints today!" };
