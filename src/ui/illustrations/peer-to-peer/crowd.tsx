@@ -118,21 +118,19 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
       <At x={left / 2} y={floor - 0.46 * rack}>
         {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
       </At>
+      <rect
+        x={fence}
+        y={goal}
+        width={riders * pitch}
+        height={floor - goal}
+        style={{ fill: tint("purple", 0.14) }}
+      />
       {isToy && (
-        <g>
-          <rect
-            x={fence}
-            y={goal}
-            width={riders * pitch}
-            height={floor - goal}
-            style={{ fill: tint("purple", 0.14) }}
-          />
-          <path
-            d={`M${fence} ${goal} V${floor}`}
-            strokeWidth={3}
-            style={{ stroke: color("purple") }}
-          />
-        </g>
+        <path
+          d={`M${fence} ${goal} V${floor}`}
+          strokeWidth={3}
+          style={{ stroke: color("purple") }}
+        />
       )}
       {members.map(({ share, isRider, canUpload }, i) => {
         const x = left + (i + 0.5) * pitch;
@@ -191,7 +189,7 @@ function Picture({ facts, width, height }: PictureProps<Crowd>) {
         </At>
       )}
       {!isToy && facts.isTitForTat && best < EARLY && (
-        <At x={(left + right) / 2} y={goal + 0.3 * (floor - goal)}>
+        <At x={(left + fence) / 2} y={goal + 0.3 * (floor - goal)}>
           <Emblem name="handshake" y={-1.2 * size} size={4 * size} />
           <Text
             y={2.6 * size}

@@ -6,6 +6,7 @@ import {
   At,
   Bubble,
   Chip,
+  color,
   Emblem,
   ExampleTag,
   Explained,
@@ -69,6 +70,7 @@ function Overlay({ facts: { rings, files, hasLimit }, width, height }: PicturePr
       at: placeOf(hop, i),
       asker: placeOf(hop - 1, Math.floor(i / 2)),
       isAsked: hop < reach,
+      isWasted: hop < reach && hop >= distance,
       isOnWayBack: found.some(([ring, index]) => hop <= ring && i === index >> (ring - hop)),
     })),
   );
@@ -87,10 +89,16 @@ function Overlay({ facts: { rings, files, hasLimit }, width, height }: PicturePr
             style={{ fill: tint("blue", 0.24 - 0.06 * hop) }}
           />
         ))}
-      {peers.map(({ key, at, asker, isAsked, isOnWayBack }) =>
+      {peers.map(({ key, at, asker, isAsked, isWasted, isOnWayBack }) =>
         isAsked ? (
           <g key={key}>
-            <Arrow from={asker} to={at} gap={0.55 * head} hue="blue" width={isWide ? 2.5 : 1.5} />
+            <Arrow
+              from={asker}
+              to={at}
+              gap={0.55 * head}
+              hue={isWasted ? "orange" : "blue"}
+              width={isWide ? 2.5 : 1.5}
+            />
             {isOnWayBack && (
               <Arrow
                 from={at}
@@ -112,27 +120,58 @@ function Overlay({ facts: { rings, files, hasLimit }, width, height }: PicturePr
           />
         ),
       )}
-      {peers.map(({ key, look, at, isAsked, isOnWayBack }) => (
+      {holders.map(([ring, index]) => {
+        const [x, y] = placeOf(ring, index);
+        return (
+          <circle
+            key={`${ring} ${index}`}
+            cx={x}
+            cy={y}
+            r={0.6 * head}
+            strokeWidth={2.5}
+            style={{ fill: tint("good", 0.35), stroke: color("good") }}
+          />
+        );
+      })}
+      {peers.map(({ key, look, at, isAsked, isWasted, isOnWayBack }) => (
         <Explained
           key={key}
-          as={!isAsked && reach > 0 && "Missed peer: beyond the query’s hop limit (TTL)"}
+          as={
+            isWasted
+              ? "Bothered for nothing: a closer peer has the file"
+              : !isAsked && reach > 0 && "Missed peer: beyond the query’s hop limit (TTL)"
+          }
         >
           <At x={at[0]} y={at[1]} opacity={isAsked || reach === 0 ? 1 : 0.5}>
             <Head
               look={look}
               size={isAsked ? head : 0.75 * head}
-              mood={isOnWayBack ? "happy" : isAsked || reach === 0 ? "neutral" : "asleep"}
+              mood={
+                isOnWayBack
+                  ? "happy"
+                  : isWasted
+                    ? "worried"
+                    : isAsked || reach === 0
+                      ? "neutral"
+                      : "asleep"
+              }
             />
           </At>
         </Explained>
       ))}
-      <Head id="Alice" x={cx} y={cy} size={1.25 * head} mood="happy" />
+      <Head
+        id="Alice"
+        x={cx}
+        y={cy}
+        size={1.25 * head}
+        mood={reach === 0 ? "neutral" : reach < distance ? "sad" : "happy"}
+      />
       {isWide && <Chip x={cx} y={cy - 1.1 * head} text="Alice" hue="blue" look="solid" />}
       {holders.map(([ring, index]) => {
         const [x, y] = placeOf(ring, index);
         return (
           <g key={`${ring} ${index}`}>
-            <Emblem name="video-game" x={x + 0.6 * head} y={y + 0.45 * head} size={head} />
+            <Emblem name="video-game" x={x + 0.5 * head} y={y + 0.5 * head} size={0.8 * head} />
             {ring < reach && (
               <Bubble x={x} y={y - 0.6 * head} text="Here!" hue="good" size={isWide ? 16 : 13} />
             )}

@@ -22,7 +22,14 @@ import {
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Chunk } from "./parts/Chunk.tsx";
-import { DELIVERIES, hashOf, gameAfter, ORIGINALS, publishedHashOf } from "./parts/deliveries.ts";
+import {
+  DELIVERIES,
+  hashOf,
+  gameAfter,
+  isGenuine,
+  ORIGINALS,
+  publishedHashOf,
+} from "./parts/deliveries.ts";
 import { numbersTo } from "./parts/layout.ts";
 
 type Game = ReturnType<typeof gameAfter>;
@@ -37,10 +44,28 @@ function verdictOn({ state, delivery: { chunk, contents } }: Game): string {
   return `${genuine ? `That was really chunk ${genuine}` : "Malware"}! Chunk ${chunk}’s hash is ${publishedHashOf(chunk)}.`;
 }
 
-/** Confirms the last choice, which was right, and counts the deliveries. */
-function progressOf(choices: readonly boolean[]): string {
-  const count = `Delivery ${choices.length + 1} of ${DELIVERIES.length}`;
-  return choices.length > 0 ? `${DELIVERIES[choices.length - 1]!.lesson} ${count}.` : count;
+/** Confirms the last choice, which was right. */
+const progressOf = (choices: readonly boolean[]): string =>
+  DELIVERIES[choices.length - 1]?.lesson ?? "Is this the hash on the list?";
+
+/** Draws a slot for each delivery, and fills it with what the delivery turned out to be. */
+function Tally({ passed, size }: { readonly passed: number; readonly size: number }) {
+  return DELIVERIES.map((delivery, i) => (
+    <At key={i} x={1.2 * size * ((i % 3) - 1)} y={1.2 * size * (Math.floor(i / 3) - 0.5)}>
+      {i >= passed ? (
+        <circle
+          r={0.45 * size}
+          strokeWidth={1.5}
+          strokeDasharray="3 3"
+          style={{ fill: "none", stroke: color("gray") }}
+        />
+      ) : isGenuine(delivery) ? (
+        <Mark kind="check" size={size} />
+      ) : (
+        <Emblem name="wastebasket" size={size} />
+      )}
+    </At>
+  ));
 }
 
 /** Draws Alice's screen, whose origin is its center. */
@@ -167,7 +192,7 @@ function Picture({ width, height }: PictureProps<null>) {
           y={floor + 0.9 * font}
           x={width / 2}
           text={progressOf(choices)}
-          size={isWide ? 16 : 13}
+          size={isWide ? 17 : 13}
         />
       ) : (
         <Text
@@ -178,6 +203,12 @@ function Picture({ width, height }: PictureProps<null>) {
           size={font}
         />
       )}
+      <At x={isWide ? 80 : 33} y={row + (isWide ? 8 : 11)}>
+        <Tally
+          passed={choices.length - (state === "ruined" || state === "wasted" ? 1 : 0)}
+          size={isWide ? 26 : 15}
+        />
+      </At>
       {buttons.map(({ label, emblem, next }, i) => (
         <At
           key={label}

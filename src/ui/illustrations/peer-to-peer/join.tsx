@@ -2,28 +2,26 @@
 import { useState } from "react";
 import type { Joins } from "../../../protocols/peer-to-peer/searches.ts";
 import {
+  Arrow,
   At,
   Bubble,
-  Chip,
   color,
   ExampleTag,
-  Explained,
   Person,
   SURFACE,
   Text,
-  tint,
   type Drawing,
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
 import { Pressable } from "../kit/Button.tsx";
-import { Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { Listing } from "./parts/Listing.tsx";
+import { Arc, Face, Peer, ringOf, Track } from "./parts/Ring.tsx";
 
 function Ring({ facts, width, height }: PictureProps<Joins>) {
   const { size, peers, files, seats, hasCrashed } = facts;
   const ring = ringOf(size, width, height);
   const { cx, cy, radius, disc, font, placeOf, column } = ring;
-  const isWide = width > 500;
   const [picked, setPicked] = useState(0);
   const { number, predecessor, successor, moved } = seats[picked]!;
   const arcs: readonly (readonly [number, number, Hue])[] = [
@@ -34,17 +32,13 @@ function Ring({ facts, width, height }: PictureProps<Joins>) {
     <>
       <Track ring={ring} />
       {arcs.map(([from, to, hue]) => (
-        <path
-          key={from}
-          d={`M${placeOf(from).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(to).join(" ")}`}
-          strokeWidth={0.7 * disc}
-          style={{ fill: "none", stroke: tint(hue, 0.7) }}
-        />
+        <Arc key={from} {...{ ring, from, to, hue }} />
       ))}
       {files.map(({ key, owner }) => {
-        const [x, y] = placeOf(key, radius - 2.2 * disc);
         const hue =
           moved.includes(key) && !hasCrashed ? "good" : owner === successor ? "purple" : "gray";
+        const isAffected = hue !== "gray";
+        const [x, y] = placeOf(key, radius - (isAffected ? 2.5 : 1.7) * disc);
         return (
           <g key={key}>
             <path
@@ -52,16 +46,13 @@ function Ring({ facts, width, height }: PictureProps<Joins>) {
               strokeWidth={2}
               style={{ stroke: color(hue) }}
             />
-            <Explained as="Listing: who has the file with this number">
-              <Chip
-                x={x}
-                y={y}
-                text={`${key}`}
-                hue={hue}
-                look={hue === "gray" ? "soft" : "solid"}
-                size={isWide ? 17 : 13}
-              />
-            </Explained>
+            <Listing
+              x={x}
+              y={y}
+              hue={hue}
+              number={isAffected ? key : undefined}
+              size={(isAffected ? 1.75 : 1) * disc}
+            />
           </g>
         );
       })}
@@ -93,8 +84,8 @@ function Ring({ facts, width, height }: PictureProps<Joins>) {
         })}
       <Text
         x={cx}
-        y={cy}
-        text={`Listings\nmoved:\n${moved.length} of ${files.length}`}
+        y={cy - 0.4 * font}
+        text={`Only ${moved.length} of ${files.length}\nlistings\nmoves`}
         hue={hasCrashed ? "purple" : "good"}
         size={font}
       />
@@ -102,33 +93,41 @@ function Ring({ facts, width, height }: PictureProps<Joins>) {
         <g aria-live="polite">
           {!hasCrashed && (
             <Bubble
-              y={-2.6 * font}
-              text={`I own\n${predecessor + 1} to ${number}\nnow!`}
+              y={-6.2 * font}
+              text={`I own\n${predecessor + 1} to ${number}!`}
               hue="good"
               size={font}
             />
           )}
-          <Person
-            id="Carol"
-            y={-0.3 * font}
-            size={4.4 * font}
-            mood={hasCrashed ? "asleep" : "happy"}
-          />
+          <At y={-4.2 * font} opacity={hasCrashed ? 0.45 : 1}>
+            <Person id="Carol" size={3.6 * font} mood={hasCrashed ? "asleep" : "happy"} />
+          </At>
           <Text
-            y={2.8 * font}
+            y={-1.5 * font}
             text={`Carol: ${hasCrashed ? "down" : number}`}
             hue={hasCrashed ? "bad" : "good"}
             size={font}
           />
-          <Text
-            y={6.2 * font}
-            text={`Peer ${successor}\n${hasCrashed ? "takes back" : "gives her"}\nlisting ${moved.join(", ")}`}
-            hue="purple"
-            size={font}
-          />
+          {hasCrashed ? (
+            <Bubble y={3.9 * font} text={"I kept a\nbackup!"} hue="purple" size={font} />
+          ) : (
+            <Arrow from={[0, 3.8 * font]} to={[0, -0.5 * font]} hue="good" width={font / 5} />
+          )}
+          {moved.map((key) => (
+            <Listing
+              key={key}
+              x={hasCrashed ? 2.5 * font : 0}
+              y={(hasCrashed ? 5.6 : 2) * font}
+              size={2 * font}
+              hue={hasCrashed ? "purple" : "good"}
+              number={key}
+            />
+          ))}
+          <Face number={successor} y={5.5 * font} size={2.8 * font} mood="happy" />
+          <Text y={7.8 * font} text={`Peer ${successor}`} hue="purple" size={font} />
         </g>
       </At>
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <ExampleTag x={6} y={16} anchor="start" size={13} />
     </>
   );
 }

@@ -12,12 +12,11 @@ import {
   Panel,
   SURFACE,
   Text,
-  tint,
   type Drawing,
   type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { Arc, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 
 /** Neighbors' arcs alternate among these colors, so that green stays unique to the key's owner. */
 const ARC_HUES: readonly Hue[] = ["purple", "orange", "blue"];
@@ -43,12 +42,7 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
       {peers.map(
         (peer, i) =>
           (topic === "owner" || (isDone && peer === owner)) && (
-            <path
-              key={peer}
-              d={`M${placeOf(peers.at(i - 1)!).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(peer).join(" ")}`}
-              strokeWidth={0.6 * disc}
-              style={{ fill: "none", stroke: tint(hueAt(peer), 0.6) }}
-            />
+            <Arc key={peer} ring={ring} from={peers.at(i - 1)!} to={peer} hue={hueAt(peer)} />
           ),
       )}
       {topic === "shortcuts" &&
@@ -113,10 +107,10 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
           />
         </At>
       )}
-      {topic === "walk" && (
+      {(topic === "walk" || topic === "shortcuts") && (
         <Chip
           x={column}
-          y={cy}
+          y={topic === "walk" ? cy : cy + 3.8 * row}
           text={`${route.length - 1} hops`}
           hue="warning"
           look="solid"
@@ -169,6 +163,14 @@ function Picture({ facts, width, height }: PictureProps<Lookup>) {
                 </At>
               ))}
             </At>
+          )}
+          {!isWide && (
+            <Text
+              x={cx}
+              y={cy + 34}
+              text={`File ${key}’s listing:\n${holders.join(" and ")}`}
+              size={font}
+            />
           )}
           <Chip
             x={cx}

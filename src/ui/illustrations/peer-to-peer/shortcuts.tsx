@@ -17,7 +17,7 @@ import {
 } from "../kit/index.ts";
 import { Cheer } from "../kit/Cheer.tsx";
 import { Button, Pressable } from "../kit/Button.tsx";
-import { FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
+import { Arc, Face, FileMarker, Peer, ringOf, Track } from "./parts/Ring.tsx";
 import { fateOf, MAX_HOPS, type Fate } from "./parts/routing.ts";
 
 type Props = PictureProps<Shortcuts>;
@@ -49,18 +49,26 @@ interface FingerTableProps {
 
 function FingerTable({ facts: { size, tables }, owner, font }: FingerTableProps) {
   const isWide = font > 13;
+  const [aim, dot, target] = isWide ? [-66, -10, 60] : [-31, 0, 31];
+  const heading = isWide ? 16 : font;
   return (
     <>
-      <Text y={-7 * font} text={"First peer\nat or after"} size={font} />
+      <Text y={-8.6 * font} text={`Peer ${owner}’s\nshortcuts`} size={font} />
+      <At y={-5.8 * font}>
+        <Text x={aim} text="Aim" size={heading} />
+        <Text x={dot} text={isWide ? "Blue\ndot" : "Dot"} hue="blue" size={heading} />
+        <Text x={target} text={isWide ? "Its\nsuccessor" : "Peer"} size={heading} />
+      </At>
       {tables[owner]!.map((peer, i) => (
-        <At key={i} x={isWide ? font : 0} y={(2.1 * i - 4) * font}>
-          <Text
-            x={0.8 * font}
-            anchor="end"
-            text={`${owner} + ${2 ** i}${isWide ? ` → ${(owner + 2 ** i) % size}` : ""}:`}
-            size={isWide ? 18 : font}
-          />
-          <Chip x={2.1 * font} text={`${peer}`} hue="blue" size={font} />
+        <At key={i} y={(2.2 * i - 3.6) * font}>
+          <Text x={aim} text={`+${2 ** i}`} size={font} />
+          <Text x={dot} text={`${(owner + 2 ** i) % size}`} hue="blue" size={font} />
+          {isWide && (
+            <At x={target - 20}>
+              <Face number={peer} size={28} mood="happy" />
+            </At>
+          )}
+          <Chip x={isWide ? target + 19 : target} text={`${peer}`} hue="blue" size={font} />
         </At>
       ))}
     </>
@@ -97,6 +105,10 @@ function Ring({ facts, width, height }: Props) {
   return (
     <>
       <Track ring={ring} />
+      {!errand &&
+        tables[here]!.map((peer, i) => (
+          <Arc key={i} ring={ring} from={(here + 2 ** i) % facts.size} to={peer} hue="blue" />
+        ))}
       {errand && <FileMarker ring={ring} number={errand.key} />}
       {hops.map((peer, i) => (
         <Arrow key={i} {...arcOf(route[i]!, peer)} hue="orange" width={4} />

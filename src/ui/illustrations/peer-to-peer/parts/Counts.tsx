@@ -12,7 +12,7 @@ import {
   useEnvironment,
 } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
-import { numbersTo, stockOf, type Layout } from "./layout.ts";
+import { isWithheld, numbersTo, stockOf, type Layout } from "./layout.ts";
 
 interface CountProps {
   readonly room: Room;
@@ -94,6 +94,9 @@ export function Copies({ room, layout }: CountProps) {
                 look={copy === copies ? "held" : "blank"}
               />
             ))}
+            {isWithheld(room, n) && (
+              <Emblem name="locked" x={0.5 * size} y={base - 0.55 * size} size={0.6 * size} />
+            )}
             <Text
               text={isLost ? lost : `× ${copies}`}
               hue={isLost ? "bad" : undefined}
@@ -123,8 +126,13 @@ export function Favors({
   const { width, height, floor, isWide, xOf } = layout;
   const { you, nameOf, isForChild } = useEnvironment();
   const { owner, givers } = ledger;
+  // A spare offer that led to no upload would seem to break tit for tat.
+  const isUnused =
+    you !== owner &&
+    ledger.offer?.why === "at random" &&
+    !room.uploads.some(({ from }) => from === owner);
   // During a decision, the previous offer would look like the answer.
-  const offer = isDeciding ? null : ledger.offer;
+  const offer = isDeciding || isUnused ? null : ledger.offer;
   const speaker = xOf(room.desks.findIndex(({ id }) => id === owner));
   const reason = offer && REASONS[offer.why];
   const [size, half, speech] = isWide ? [15, 220, height - 23] : [13, 172, height - 19];

@@ -10,6 +10,7 @@ import {
   Text,
   tint,
   type Hue,
+  type Mood,
   type Point,
 } from "../../kit/index.ts";
 
@@ -61,6 +62,42 @@ const STRANGERS = [5, 4, 6, 7];
 /** The story's players keep their faces in every picture of the ring. */
 const PLAYERS: Readonly<Record<number, string>> = { 8: "Alice", 56: "Dave" };
 
+interface FaceProps {
+  readonly number: number;
+  readonly id?: string | undefined;
+  readonly y?: number;
+  readonly size: number;
+  readonly mood: Mood;
+}
+
+/** Draws the head of the peer with this number. */
+export function Face({ number, id, ...rest }: FaceProps) {
+  return (
+    <Head
+      id={id ?? PLAYERS[number] ?? ""}
+      look={STRANGERS[Math.floor(number / 5) % STRANGERS.length]!}
+      {...rest}
+    />
+  );
+}
+
+/** Colors the ring clockwise from one number to another, which must be less than halfway around. */
+export function Arc({
+  ring,
+  from,
+  to,
+  hue,
+}: PartProps & { readonly from: number; readonly to: number; readonly hue: Hue }) {
+  const { placeOf, radius, disc } = ring;
+  return (
+    <path
+      d={`M${placeOf(from).join(" ")} A${radius} ${radius} 0 0 1 ${placeOf(to).join(" ")}`}
+      strokeWidth={0.6 * disc}
+      style={{ fill: "none", stroke: tint(hue, 0.6) }}
+    />
+  );
+}
+
 /** Draws a player on the ring, with their number outside it. */
 export function Peer({ ring, number, hue, name, isGone = false, id }: PeerProps) {
   const { placeOf, radius, disc, font } = ring;
@@ -80,12 +117,12 @@ export function Peer({ ring, number, hue, name, isGone = false, id }: PeerProps)
         {isGone ? (
           <Mark kind="cross" size={1.2 * disc} />
         ) : (
-          <Head
-            id={id ?? PLAYERS[number] ?? ""}
-            look={STRANGERS[Math.floor(number / 5) % STRANGERS.length]!}
+          <Face
+            id={id}
+            number={number}
             y={0.08 * disc}
             size={1.4 * disc}
-            mood={isIdle ? "neutral" : hue === "bad" ? "worried" : "happy"}
+            mood={isIdle ? "neutral" : hue === "bad" || hue === "warning" ? "worried" : "happy"}
           />
         )}
       </At>

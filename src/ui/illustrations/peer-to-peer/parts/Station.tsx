@@ -15,7 +15,7 @@ import {
   type Mood,
 } from "../../kit/index.ts";
 import { Chunk } from "./Chunk.tsx";
-import { isStranded, numbersTo, stockOf, type Layout } from "./layout.ts";
+import { isStranded, isWithheld, numbersTo, stockOf, type Layout } from "./layout.ts";
 
 /** Draws a server's case, centered on the origin. */
 export function Rack({
@@ -66,6 +66,10 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
   // A plan’s sticker goes in the corner of the clickable area, where it mustn’t cover a chunk.
   const reach = isChallenge ? layout.desk : top - 6;
   const hasHead = isShort && isWide && (!isServer || isForChild);
+  function slotFor(chunk: number) {
+    if (stockOf(room, chunk).isLost) return "lost";
+    return !room.ledger && isWithheld(room, chunk) ? "withheld" : "missing";
+  }
   return (
     <At x={x}>
       <Clickable
@@ -97,7 +101,7 @@ export function Station({ room, desk, x, layout, isLate }: StationProps) {
               x={((i % columns) - (columns - 1) / 2) * tile - 1.5}
               y={top + 6 + (Math.floor(i / columns) + 0.5) * tile}
               size={tile}
-              look={chunks.includes(n) ? "held" : stockOf(room, n).isLost ? "lost" : "missing"}
+              look={chunks.includes(n) ? "held" : slotFor(n)}
             />
           ))}
           {!isShort && (

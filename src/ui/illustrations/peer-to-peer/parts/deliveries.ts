@@ -8,7 +8,7 @@ export interface Delivery {
   readonly says: string;
   readonly chunk: number;
   readonly contents: string;
-  /** What the learner reads after making the right choice. */
+  /** What the learner reads after making the right choice. The next chunk is showing by then, so it names the sender. */
   readonly lesson: string;
 }
 
@@ -31,42 +31,42 @@ export const DELIVERIES: readonly Delivery[] = [
     says: "Here’s\nchunk 6!",
     chunk: 6,
     contents: "maps",
-    lesson: "Right, the hashes matched.",
+    lesson: "Bob’s chunk 6 was real. What about this one?",
   },
   {
     sender: "Carol",
     says: "From your\nbest friend!",
     chunk: 7,
     contents: "virus",
-    lesson: "Right, even friends get viruses.",
+    lesson: "Carol’s was a fake! Even friends get viruses.",
   },
   {
     sender: "Stranger",
     says: "Psst. Want\nchunk 7?",
     chunk: 7,
     contents: "music",
-    lesson: "Right, only the hash matters.",
+    lesson: "The stranger’s was real. Only the hash matters.",
   },
   {
     sender: "Dave",
     says: "Chunk 8,\nI think.",
     chunk: 8,
     contents: "maps",
-    lesson: "Right, that was really chunk 6.",
+    lesson: "Dave’s “chunk 8” was really chunk 6.",
   },
   {
     sender: "Stranger",
     says: `It’s ${publishedHashOf(8)}.\nTrust me!`,
     chunk: 8,
     contents: "spyware",
-    lesson: "Right, trust your own math.",
+    lesson: "The stranger lied. Trust your own math.",
   },
   {
     sender: "Carol",
     says: "Give me\nanother try?",
     chunk: 8,
     contents: "rules",
-    lesson: "Right, the hashes matched.",
+    lesson: "Carol’s chunk 8 was real.",
   },
 ];
 

@@ -40,10 +40,16 @@ export function stockOf({ desks, uploads }: Room, chunk: number) {
   };
 }
 
-/** Returns whether a player needs a chunk that is lost, or that only free riders have. */
-export const isStranded = (room: Room, { chunks }: Desk): boolean => {
+/** Returns whether a chunk still exists, but only on the computers of free riders. */
+export function isWithheld(room: Room, chunk: number): boolean {
   const sharers = { ...room, desks: room.desks.filter(({ isRider }) => !isRider) };
-  return numbersTo(room.size).some((n) => !chunks.includes(n) && stockOf(sharers, n).isLost);
-};
+  return stockOf(sharers, chunk).isLost && !stockOf(room, chunk).isLost;
+}
+
+/** Returns whether a player needs a chunk that is lost, or that only free riders have. */
+export const isStranded = (room: Room, { chunks }: Desk): boolean =>
+  numbersTo(room.size).some(
+    (n) => !chunks.includes(n) && (stockOf(room, n).isLost || isWithheld(room, n)),
+  );
 
 export const numbersTo = (count: number) => Array.from({ length: count }, (_, i) => i + 1);
