@@ -23,7 +23,7 @@ const CHILD_WORDS = {
   "A player’s # goes up when they deny a rumor": "A bigger number means newer news",
   "Who pings whom in one period?": "Who calls whom?",
   "not pinged": "no call",
-  "no ping": "no call",
+  "not picked": "no call",
   "Silence versus timeout": "Who speaks up in time?",
   "routes to": "strings to",
   "Checks per period": "Calls at the same time",

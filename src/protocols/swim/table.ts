@@ -214,7 +214,7 @@ const pings = defineMetric<readonly Hop[]>({
     const carriers = [...world.packets.values()]
       .filter(({ message }) => isOwnPing(message))
       .map(({ id }): Carrier => ({ id, kind: "ping" }));
-    return tableOf(world, hops, { carriers, title: "Who pings whom in one period?" });
+    return tableOf(world, hops, { carriers });
   },
 });
 
@@ -288,6 +288,16 @@ const drawnAs = <State>(
 
 const membersIn = ({ nodes }: World) => nodes.flatMap((node) => getContext(node) ?? []);
 
+const HOST_TITLE = "Which host does each player follow?";
+
+const followersIn = (world: World): Hop[] =>
+  membersIn(world).map((one) => ({
+    from: one.id,
+    to: hostIn(world)(one),
+    kind: "host",
+    fate: "arrived",
+  }));
+
 export const tables = [
   probeMetric("amy-probes", "n1"),
   drawnAs(
@@ -320,16 +330,9 @@ export const tables = [
     snapshot("seesaw", () => []),
     "Write Eva’s update about Bo",
   ),
-  pings,
-  snapshot(
-    "hosts",
-    (world) =>
-      membersIn(world).map((one) => ({
-        from: one.id,
-        to: hostIn(world)(one),
-        kind: "host",
-        fate: "arrived",
-      })),
-    { title: "Which host does each player follow?" },
-  ),
+  drawnAs("swim/ring", pings, "Who pings whom in one period?"),
+  drawnAs("swim/ring", probeMetric("amy-asks", "n1"), "Can anyone reach Finn?"),
+  drawnAs("swim/ring", rumorMetric("gossip"), "Who told whom the news?"),
+  drawnAs("swim/ring", snapshot("followers", followersIn), HOST_TITLE),
+  snapshot("hosts", followersIn, { title: HOST_TITLE }),
 ];

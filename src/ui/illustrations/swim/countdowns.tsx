@@ -108,12 +108,14 @@ function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
         <g>
           <path
             d={`M${xOf(countdown.from)} 0 H${xOf(countdown.to)}`}
-            strokeWidth={9}
+            strokeWidth={12}
+            strokeLinecap="butt"
             style={{ stroke: color("orange") }}
           />
           <path
             d={`M${xOf(countdown.from)} 0 H${xOf(burned)}`}
-            strokeWidth={9}
+            strokeWidth={12}
+            strokeLinecap="butt"
             style={{ stroke: tint("orange", 0.55) }}
           />
           <path
@@ -211,7 +213,8 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
         <At key={i} y={track * i}>
           <path
             d={`M${xOf(startOf(i))} ${top} H${xOf(startOf(i) + facts.timeout)}`}
-            strokeWidth={9}
+            strokeWidth={12}
+            strokeLinecap="butt"
             style={{ stroke: color("orange") }}
           />
           <Timer x={xOf(startOf(i))} y={top} left={1} size={24} />

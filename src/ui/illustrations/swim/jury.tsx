@@ -1,4 +1,4 @@
-/** One player on trial. Each of the others stands on the mat that matches their own list's entry for that player. */
+/** One player on trial. Each of the others floats in the row of the pool, or stands on the child's blanket, that matches their own list's entry for that player. */
 import type { Player, Table } from "../../../protocols/swim/table.ts";
 import {
   At,
@@ -10,8 +10,10 @@ import {
   Panel,
   Person,
   SCENERY,
+  Scenery,
   Text,
   Timer,
+  tint,
   useEnvironment,
   type Drawing,
   type Mood,
@@ -19,9 +21,11 @@ import {
 } from "../kit/index.ts";
 import { HUES, STATUS_NAMES } from "./parts/hues.ts";
 import { Mustache } from "./parts/Mustache.tsx";
+import { Duck, Pool } from "./parts/Pool.tsx";
 import { Room } from "./parts/Room.tsx";
 import { FEE } from "./parts/Seat.tsx";
 import { truthOf } from "./parts/truth.ts";
+import { Tube } from "./parts/Tube.tsx";
 
 const MATS = ["alive", "suspect", "confirm"] as const;
 const MOODS = { correct: "happy", wrong: "sad", "not told yet": "neutral" } as const;
@@ -101,6 +105,18 @@ function Accused({ player }: { readonly player: Player }) {
   );
 }
 
+/** Draws the floating rope between two rows of the pool. */
+function Rope({ width }: { readonly width: number }) {
+  const d = `M-4 -2 H${width + 4}`;
+  return (
+    <g strokeWidth={5}>
+      <path d={d} strokeWidth={1.5} style={{ stroke: color("gray") }} />
+      <path d={d} strokeDasharray="5 19" style={{ stroke: color("blue") }} />
+      <path d={d} strokeDasharray="5 19" strokeDashoffset={12} style={{ stroke: SCENERY.sun }} />
+    </g>
+  );
+}
+
 type Juror = ReturnType<typeof trialOf>["jurors"][number];
 
 /** Stacks the mats between `top` and `bottom`. An empty mat shrinks to its heading. */
@@ -121,7 +137,7 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
   const [top, heading, size, zoom] = width > 500 ? [152, 36, 19, 1.55] : [96, 27, 13, 1];
   const { mats, room } = layOutMats(jurors, top, height - 16, heading);
   const pitch = (width - 52) / jurors.length;
-  const body = Math.min(1.1 * pitch, room - 18);
+  const body = isForChild ? Math.min(1.1 * pitch, room - 18) : Math.min(0.86 * pitch, room - 27);
   const isNew = accused.rejoins > 0 && !isForChild;
   const beliefs = isForChild ? CHILD_BELIEFS : STATUS_NAMES;
   const checked = mats.map((mat) => {
@@ -129,26 +145,66 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
     // Taking a player back after kicking them out is no success.
     const isPlain = mat.isEmpty || accused.rejoins > 0;
     const hue = truth ? TRUTH_HUES[truth] : isPlain ? "gray" : HUES[mat.status];
-    const mood: Mood = truth ? MOODS[truth] : "waiting";
+    // No one is glad that a friend crashed.
+    const mood: Mood =
+      truth === "correct" && mat.status === "confirm" && !isForChild
+        ? "neutral"
+        : truth
+          ? MOODS[truth]
+          : "waiting";
     return { ...mat, hue, mood, note: truth ? ` (${truth})` : "" };
   });
+  const isOut = accused.rejoins === 0 && jurors.some(({ entry }) => entry.status === "confirm");
   return (
     <>
-      <Room width={width} height={height} />
-      <At x={width / 2} y={top / 2 + 6} scale={zoom}>
+      {isForChild ? (
+        <Room width={width} height={height} />
+      ) : (
+        <>
+          <Scenery width={width} height={height} rx={14} fill={SCENERY.sand} />
+          <Pool y={top - 10} width={width} height={height - top + 6} />
+          {width > 500 && (
+            <At x={width - 84} y={top / 2 + 8} scale={1.7}>
+              <Duck status={accused.status} />
+            </At>
+          )}
+          {isOut && (
+            <At x={0.16 * width} y={top / 2 - 4} rotate={-10}>
+              <Chip text="OUT" hue="bad" look="solid" size={1.7 * size} />
+            </At>
+          )}
+        </>
+      )}
+      <At x={width / 2} y={top / 2 + (isForChild ? 6 : -4)} scale={zoom}>
         <Accused player={accused} />
       </At>
       {checked.map(({ status, y, isEmpty, hue, note }) => (
         <g key={status} transform={`translate(20 ${y})`}>
-          <g opacity={isEmpty ? 0.4 : 1}>
-            <Panel
-              x={0}
-              y={0}
-              width={width - 40}
-              height={heading - 4 + (isEmpty ? 0 : room)}
-              hue={hue}
-            />
-          </g>
+          {!isForChild && status !== MATS[0] && <Rope width={width - 40} />}
+          {isForChild ? (
+            <g opacity={isEmpty ? 0.4 : 1}>
+              <Panel
+                x={0}
+                y={0}
+                width={width - 40}
+                height={heading - 4 + (isEmpty ? 0 : room)}
+                hue={hue}
+              />
+            </g>
+          ) : (
+            !isEmpty &&
+            hue !== "gray" && (
+              <rect
+                x={-3}
+                y={2}
+                width={width - 34}
+                height={heading - 7 + room}
+                rx={8}
+                opacity={0.6}
+                style={{ fill: tint(hue, 0.25) }}
+              />
+            )
+          )}
           <Text
             x={12}
             y={heading / 2 - 2}
@@ -178,7 +234,8 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
           y={mats[MATS.indexOf(status)]!.y + heading + room / 2 - 15}
         >
           <Person id={id} size={body} mood={checked[MATS.indexOf(status)]!.mood} />
-          <Text y={body / 2 + 9} text={id} size={13} />
+          {!isForChild && <Tube size={body} />}
+          <Text y={(isForChild ? 0.5 : 0.6) * body + 9} text={id} size={13} />
           {due !== null && (
             <Explained
               as="Suspicion timeout: time left for the suspect to object"
@@ -186,8 +243,8 @@ function Picture({ facts, width, height, time }: PictureProps<Table>) {
             >
               <Timer
                 x={0.35 * pitch}
-                y={0.2 * body}
-                size={0.36 * pitch}
+                y={(isForChild ? 0.2 : -0.08) * body}
+                size={(isForChild ? 0.36 : 0.32) * pitch}
                 left={(due - time) / facts.timeout}
               />
             </Explained>

@@ -7,14 +7,11 @@ import {
   Bubble,
   Chip,
   Clickable,
-  EDGE,
   Envelope,
   Explained,
   Person,
-  SCENERY,
   SURFACE,
   Text,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -25,6 +22,7 @@ import { hueOfMessage } from "./parts/Messages.tsx";
 import { Duck, Pool } from "./parts/Pool.tsx";
 import { Room } from "./parts/Room.tsx";
 import { Seat } from "./parts/Seat.tsx";
+import { Tube } from "./parts/Tube.tsx";
 
 type Props = PictureProps<Table>;
 
@@ -101,19 +99,6 @@ function Road({ a, b, from, to, facts, messages, width }: RoadProps) {
       >
         {null}
       </Clickable>
-    </g>
-  );
-}
-
-/** Draws the front of an inner tube around a person of this size. */
-function Tube({ size }: { readonly size: number }) {
-  const d = "M-33 22 C-48 42 48 42 33 22";
-  return (
-    <g transform={`scale(${size / 80})`} strokeWidth={14} style={{ fill: "none" }}>
-      <ellipse cy={39} rx={42} ry={10} style={{ fill: tint("cyan", 0.4) }} />
-      <path d={d} strokeWidth={17} style={{ stroke: EDGE }} />
-      <path d={d} style={{ stroke: SCENERY.sun }} />
-      <path d={d} strokeDasharray="12 12" strokeLinecap="butt" style={{ stroke: SCENERY.paper }} />
     </g>
   );
 }
@@ -273,7 +258,7 @@ function BosLinks(props: Props) {
             player={player}
             isNarrow={isNarrow}
             hasTimedOut={false}
-            hasNumbers
+            hasNumbers={false}
             isAccused={
               player.id === BO &&
               facts.players.some(({ list }) =>
@@ -315,7 +300,7 @@ function Picture(props: Props) {
   return (
     <g>
       <Room width={width} height={height} />
-      {isDetour && !isForChild && <Pool y={6} width={width} height={height - 12} />}
+      {!isForChild && <Pool y={6} width={width} height={height - 12} />}
       {isDetour ? <Detours {...props} /> : <BosLinks {...props} />}
     </g>
   );

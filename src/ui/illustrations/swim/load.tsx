@@ -1,6 +1,7 @@
 /** One period's checks in SWIM, next to the ones that all-to-all heartbeats would take. */
 import type { Load } from "../../../protocols/swim/close-ups.ts";
 import {
+  along,
   Arrow,
   At,
   Chip,
@@ -24,6 +25,14 @@ function Picture({ facts: { ids, pings }, width, height }: PictureProps<Load>) {
     const angle = (2 * Math.PI * ids.indexOf(id)) / ids.length;
     return [radius * Math.sin(angle), -radius * Math.cos(angle)];
   };
+  /** A ping runs inside the circle of faces, and curves toward its center, so that no face hides it. */
+  const pathOf = (sender: string, receiver: string) => {
+    const inside = (id: string) => along(place(id), [0, 0], (0.55 * size) / radius);
+    const [from, to] = [inside(sender), inside(receiver)];
+    const depthOf = (bend: number) => Math.hypot(...along(from, to, 0.5, bend));
+    const bend = (sender < receiver ? 0.08 : 0.14) * radius;
+    return { from, to, bend: depthOf(bend) <= depthOf(-bend) ? bend : -bend };
+  };
   const mesh = ids.flatMap((a, i) =>
     ids.slice(i + 1).map((b) => `M${place(a).join(" ")} L${place(b).join(" ")}`),
   );
@@ -40,15 +49,7 @@ function Picture({ facts: { ids, pings }, width, height }: PictureProps<Load>) {
           <Text y={-radius - (isWide ? 52 : 38)} text={name} hue={hue} size={isWide ? 22 : 16} />
           {i === 0 ? (
             pings.map(([from, to]) => (
-              <Arrow
-                key={from}
-                from={place(from)}
-                to={place(to)}
-                bend={5}
-                gap={0.55 * size}
-                hue={hue}
-                width={isWide ? 2 : 1.2}
-              />
+              <Arrow key={from} {...pathOf(from, to)} hue={hue} width={isWide ? 2 : 1.2} />
             ))
           ) : (
             <path

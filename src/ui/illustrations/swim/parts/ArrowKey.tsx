@@ -12,7 +12,7 @@ export function ArrowKey({ hops }: { readonly hops: readonly Hop[] }) {
     <>
       <Panel x={-32} y={-22} width={64} height={50} />
       <Arrow from={[-22, -7]} to={[22, -7]} hue={ARROW_HUES[kind]} width={3} />
-      <Text y={13} text={kind === "ping" ? "pings" : kind === "host" ? "follows" : "tells"} />
+      <Text y={13} text={kind === "host" ? "follows" : "tells"} />
     </>
   );
 }

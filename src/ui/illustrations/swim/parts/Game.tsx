@@ -30,7 +30,7 @@ import { Pool } from "./Pool.tsx";
 import { Seat } from "./Seat.tsx";
 
 /** The seats along the far side, and then along the near side. Amy and Bo are far apart, so their link is easy to see. */
-const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
+export const EIGHT = ["n1", "n3", "n4", "n2", "n5", "n6", "n8", "n7"];
 
 export function placesOf({ facts, width, height }: PictureProps<Table>) {
   const isNarrow = width < 500;
@@ -94,7 +94,7 @@ function sidesOf(seats: readonly string[], isCut: (from: string, to: string) => 
 }
 
 /** Returns a jagged path between two points. */
-function crackOf(from: Point, to: Point): string {
+export function crackOf(from: Point, to: Point): string {
   const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
   const teeth = 2 * Math.ceil(length / 50);
   const points = Array.from({ length: teeth }, (_, i) => {
@@ -216,18 +216,19 @@ export function Game({ under, markOf, ...props }: GameProps) {
     ...facts.watched,
     ...[...facts.hops, ...carriers].flatMap(({ from, to }) => [from, to]),
   ];
+  const isRefuted =
+    facts.hops.at(-1)?.kind === "suspect" &&
+    facts.players.some(({ incarnation }) => incarnation > 0);
   const isFocused =
     !facts.isLab &&
-    (facts.watched.length > 0 || (facts.hops.length > 0 && facts.hops.every(({ news }) => !news)));
+    (isRefuted ||
+      facts.watched.length > 0 ||
+      (facts.hops.length > 0 && facts.hops.every(({ news }) => !news)));
   const isStory = !facts.isLab;
   const hosts = new Set(
     facts.hops.filter(({ kind, from, to }) => kind === "host" && from === to).map(({ to }) => to),
   );
   const isIdle = isStory && cast.length === 0 && cuts.length === 0;
-  const isFullPeriod =
-    isStory &&
-    facts.hops.length === seats.length &&
-    facts.hops.every(({ kind }) => kind === "ping");
   // Pings end at a partition's wall until the first verdict, whose speech bubble needs the room.
   const hasLostPings =
     isSplit &&
@@ -363,7 +364,6 @@ export function Game({ under, markOf, ...props }: GameProps) {
               hasTimedOut={facts.hops.some(
                 ({ kind, from, to }) => kind === "confirm" && from === id && to === id,
               )}
-              isUnpicked={isFullPeriod && facts.hops.every(({ to }) => to !== id)}
               isUpset={isUpset}
               time={time}
               timeout={facts.timeout}

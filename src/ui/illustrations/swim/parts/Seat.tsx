@@ -115,8 +115,6 @@ interface SeatProps {
   readonly isAccused?: boolean;
   /** Whether the player just had to pay to rejoin. */
   readonly isUpset: boolean;
-  /** Whether a whole period went by without a ping to the player. */
-  readonly isUnpicked?: boolean;
   readonly time: number;
   readonly timeout: number;
 }
@@ -124,12 +122,12 @@ interface SeatProps {
 /** Draws the faces of the members that the list has news about. In the lab, a row of dots shows the whole list. */
 function Screen(props: SeatProps) {
   const { player, isNarrow, time, timeout } = props;
-  const { isForChild, isLab, isChallenge } = useEnvironment();
+  const { isForChild, isLab } = useEnvironment();
   const [width, cell] = isNarrow ? [86, 16] : [98, 22];
   const height = 2 * cell + (isNarrow ? 24 : 32);
   const pitch = (width - 10) / Math.max(6, player.list.length);
   // A story is about one player, whose face is enough, so the screen has room to spell out the status.
-  const headline = headlineOf(props, isForChild, !isForChild && !isLab && !isChallenge);
+  const headline = headlineOf(props, isForChild, !isForChild && !isLab);
   const isAboutSeveral = (headline?.about.length ?? 0) > 1 && headline?.isNew !== true;
   // Several faces would be too small to recognize, so a story lists their names instead.
   const hasNames = isAboutSeveral && !isLab;
@@ -229,8 +227,9 @@ function Screen(props: SeatProps) {
           <Explained
             as={
               headline?.hue === "warning" &&
-              !props.hasNumbers &&
-              "Suspect: a member that may have crashed, but isn’t out yet"
+              (isLab
+                ? "Question mark: this member is suspected, and # is its incarnation number"
+                : !props.hasNumbers && "Suspect: a member that may have crashed, but isn’t out yet")
             }
             forChild={headline?.hue === "warning" && "Maybe: this friend might be asleep"}
           >
@@ -276,9 +275,7 @@ export function Seat(props: SeatProps) {
         ? isNarrow
           ? "ding!"
           : "time’s up"
-        : props.isUnpicked
-          ? "no ping"
-          : null;
+        : null;
   const [width, height] = isNarrow ? [90, 100] : [172, 112];
   return (
     <Clickable
@@ -324,7 +321,13 @@ export function Seat(props: SeatProps) {
         as={incarnation > 0 && "Incarnation number: a counter that only this member can raise"}
         forChild={incarnation > 0 && "Number: it tells one “I’m awake!” from the next"}
       >
-        <Chip x={isNarrow ? 12 : -51} y={isNarrow ? -22 : 44} text={name} size={13} />
+        <Chip
+          x={isNarrow ? 12 : -51}
+          y={isNarrow ? -22 : 44}
+          text={name}
+          size={13}
+          {...(incarnation > 0 ? { hue: "good", look: "solid" } : {})}
+        />
       </Explained>
       <At x={isNarrow ? 0 : 35} y={isNarrow ? -8 : -32}>
         <Screen {...props} />
