@@ -2,6 +2,7 @@
 import type { Airport, Desk } from "../../../lessons/raft-reads/illustrations.ts";
 import {
   At,
+  Chip,
   Clickable,
   EDGE,
   Emblem,
@@ -25,7 +26,7 @@ import { Hourglass } from "./parts/Hourglass.tsx";
 import { PlanBars } from "./parts/PlanBars.tsx";
 import { isRoutine } from "./parts/routine.ts";
 import { Spared } from "./parts/Spared.tsx";
-import { isDeposed, isOldNews, isStale, isWithheld } from "./parts/stale.ts";
+import { isDeposed, isOldNews, isStale, isWithheld, silenceAt } from "./parts/stale.ts";
 
 interface Plan {
   readonly window: number;
@@ -194,10 +195,11 @@ function Links({
   facts,
   messages,
   deciding,
+  time,
   hasWall,
 }: { plan: Plan; hasWall: boolean } & Pick<
   PictureProps<Airport>,
-  "facts" | "messages" | "deciding"
+  "facts" | "messages" | "deciding" | "time"
 >) {
   const { actionOn, isCut, isForChild, isLab } = useEnvironment();
   const isClient = (id: string) => facts.clients.some((client) => client.id === id);
@@ -218,7 +220,9 @@ function Links({
       : fate === "lost" &&
         !isLab &&
         Boolean(deskOf(from)?.check) &&
-        (isCut(from, to) ? !isBrief : isAsking(to));
+        (isCut(from, to)
+          ? !isBrief && facts.clients.some(({ state }) => state === "waiting")
+          : isAsking(to));
   // Until the client has its answer, the reply that raised a hand stays in the picture.
   const isConfirmation = ({ fate, from, to, label }: Traveler): boolean =>
     fate === "arrived" &&
@@ -228,6 +232,11 @@ function Links({
     !facts.usesLeases &&
     Boolean(deskOf(to)?.check?.backers.includes(from)) &&
     facts.clients.some(({ id, state }) => state === "waiting" && !isCut(id, to));
+  // A reply is slow if the promise that came with it is over a second old.
+  const isSlow = ({ from, label }: Traveler): boolean => {
+    const timer = deskOf(from)?.timer;
+    return label === "ok" && !!timer && time > timer.ends - timer.length + 1e6;
+  };
   // On a phone, the props leave no room for a label on the links to the bottom board.
   const isCrowded =
     plan === NARROW &&
@@ -265,7 +274,9 @@ function Links({
                   : one.label
                 : isBrief || one.label.includes("vote")
                   ? wordFor(one)
-                  : one.label.replace(/(from|no,) term/, "term").replace("copy ", ""),
+                  : isSlow(one)
+                    ? "slow reply"
+                    : one.label.replace(/(from|no,) term/, "term").replace("copy ", ""),
             }));
       const isMove = actionOn({ type: "link", from: a, to: b }) !== null;
       const isBareCut = isCut(a, b) && !hasWall;
@@ -339,6 +350,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     facts.readsLocally &&
     showsOutcomes &&
     facts.clients.some(({ flewTo }) => flewTo !== null && flewTo === facts.show);
+  // During a check, the focus is on the server that holds the read, not on a finished booking or an idle follower.
+  const isChecking = !isLab && facts.desks.some(({ check }) => check);
+  const isAside = (client: Airport["clients"][number]) =>
+    isOldNews(client, facts) || (isChecking && client.state === "served" && !client.flewTo);
+  const isBystander = ({ role, check }: Desk) => isChecking && role === "follower" && !check;
+  const silence = showsOutcomes ? silenceAt(time, facts) : null;
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -378,6 +395,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {showsOutcomes && facts.desks.some((desk) => isWithheld(desk, facts)) && (
         <Spared x={isWide ? 330 : 166} y={plan.window / 2} size={isWide ? 19 : 13} />
       )}
+      {silence !== null && (
+        <Chip
+          x={isWide ? 300 : 166}
+          y={plan.window / 2}
+          text={`No heartbeat\nfor ${(silence / 1e6).toFixed(1)} s`}
+          hue="warning"
+          look="solid"
+          size={isWide ? 19 : 13}
+        />
+      )}
       {isWide && showsOutcomes && (
         <At x={602} y={66}>
           <Cheer facts={facts} />
@@ -403,12 +430,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               isCaughtUp={isLucky && desk.role === "follower" && desk.city === facts.show}
               hasMisled={hasMisled(desk)}
               isPlain={facts.usesLeases && !isLab}
-              isStale={deciding === null && (!isLab || isAlone(desk.id)) && isStale(desk, facts)}
+              isStale={
+                deciding === null &&
+                (isLab ? isAlone(desk.id) : !isBystander(desk)) &&
+                isStale(desk, facts)
+              }
             />
           </Clickable>
         </At>
       ))}
-      <Links {...{ plan, facts, messages, deciding }} hasWall={walled >= 0} />
+      <Links {...{ plan, facts, messages, deciding, time }} hasWall={walled >= 0} />
       {facts.desks.map((desk, i) => (
         <At key={desk.id} x={plan.props[i]![0]} y={plan.props[i]![1]}>
           {propOf(desk)}
@@ -425,7 +456,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         >
           <Bandmate
             client={
-              (deciding === null && !isOldNews(client, facts)) || client.state === "waiting"
+              (deciding === null && !isAside(client)) || client.state === "waiting"
                 ? client
                 : { ...client, says: null, state: "idle" }
             }

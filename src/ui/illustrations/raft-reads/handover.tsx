@@ -5,7 +5,7 @@ import {
   At,
   color,
   Emblem,
-  FAINT,
+  EDGE,
   Mark,
   Handle,
   SCENERY,
@@ -37,11 +37,15 @@ interface BarProps {
   readonly y: number;
   readonly hue: Hue;
   readonly text: string;
+  /** The label to use if `text` doesn't fit. */
+  readonly brief?: string;
 }
 
-function Bar({ from, to, y, hue, text }: BarProps) {
+function Bar({ from, to, y, hue, text, brief }: BarProps) {
   const { measure } = useEnvironment();
-  const fits = text.split("\n").every((line) => measure(line, 14) < to - from - 4);
+  const label = [text, brief].find((one) =>
+    one?.split("\n").every((line) => measure(line, 14) < to - from - 4),
+  );
   return (
     <>
       <rect
@@ -53,7 +57,7 @@ function Bar({ from, to, y, hue, text }: BarProps) {
         strokeWidth={1.5}
         style={{ fill: tint(hue, 0.35), stroke: color(hue) }}
       />
-      {fits && <Text x={(from + to) / 2} y={y} text={text} size={14} />}
+      {label && <Text x={(from + to) / 2} y={y} text={label} size={14} />}
     </>
   );
 }
@@ -109,15 +113,6 @@ function Picture({ facts, width: fullWidth, height, time }: PictureProps<Facts>)
         );
       })}
       {isWon && <Emblem name="party-popper" x={width - 44} y={SERVING + 46} size={48} />}
-      <rect
-        x={xOf(START)}
-        y={SERVING - 20}
-        width={xOf(END) - xOf(START)}
-        height={40}
-        rx={6}
-        strokeDasharray="4 4"
-        style={{ fill: "none", stroke: FAINT }}
-      />
       <Bar
         from={xOf(origin)}
         to={xOf(lease.ends)}
@@ -130,7 +125,8 @@ function Picture({ facts, width: fullWidth, height, time }: PictureProps<Facts>)
         to={xOf(successor?.elected ?? Math.max(time, promise.ends))}
         y={SERVING}
         hue="gray"
-        text={isForChild ? "no one\nanswers" : "outage"}
+        text={isForChild ? "no one\nanswers" : "no server\ncan answer"}
+        brief={isForChild ? "wait" : "outage"}
       />
       {successor && (
         <Bar
@@ -148,9 +144,20 @@ function Picture({ facts, width: fullWidth, height, time }: PictureProps<Facts>)
         hue="blue"
         text={isForChild ? "promise" : `promise\n${(promise.length / 1e6).toFixed(1)} s`}
       />
-      <Arrow from={[xOf(START), AXIS]} to={[xOf(END), AXIS]} />
+      <path
+        d={`M${xOf(origin)} ${SERVING - 26} V${AXIS + 8}`}
+        strokeWidth={2.5}
+        style={{ stroke: EDGE }}
+      />
+      <Arrow from={[xOf(origin), AXIS]} to={[xOf(END), AXIS]} />
       <circle cx={xOf(time)} cy={AXIS} r={6} style={{ fill: color("ink") }} />
-      <Text x={10} y={AXIS + 18} anchor="start" text="n1 is cut off" hue="bad" size={13} />
+      <Text
+        x={10}
+        y={AXIS + 18}
+        anchor="start"
+        text={isForChild ? "n1’s last call to the team" : "last heartbeat before n1 is cut off"}
+        size={13}
+      />
       <Text x={width - 12} y={AXIS + 18} anchor="end" text="time" hue="gray" size={13} />
       <Handle
         setting="set election-timeout"

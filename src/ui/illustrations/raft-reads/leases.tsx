@@ -8,9 +8,7 @@ import {
   Crown,
   EDGE,
   FAINT,
-  Head,
   Machine,
-  Mark,
   SCENERY,
   Scenery,
   SURFACE,
@@ -22,16 +20,16 @@ import {
   type PictureProps,
 } from "../kit/index.ts";
 import { Banner, describeTour } from "../raft-replication/parts/Skyline.tsx";
+import { Requests } from "./parts/Requests.tsx";
 import { isDeposed, isOldNews } from "./parts/stale.ts";
 
 const WIDE = {
   banner: 88,
   left: 104,
   top: 132,
-  pitch: 70,
-  bar: 36,
-  clients: 350,
-  row: 38,
+  pitch: 72,
+  bar: 40,
+  clients: 346,
   size: 16,
 };
 const NARROW = {
@@ -39,26 +37,10 @@ const NARROW = {
   left: 50,
   top: 104,
   pitch: 50,
-  bar: 24,
-  clients: 259,
-  row: 28,
+  bar: 26,
+  clients: 248,
   size: 13,
 };
-const HUES: Readonly<Record<string, Hue>> = { leader: "orange", follower: "blue", traitor: "bad" };
-const OUTCOMES = {
-  served: "good",
-  misled: "bad",
-  failed: "warning",
-  waiting: "gray",
-  idle: "gray",
-} as const;
-const MARKS = {
-  served: "check",
-  misled: "cross",
-  failed: "waiting",
-  waiting: "waiting",
-  idle: "waiting",
-} as const;
 const SECOND = 1e6;
 
 interface BarProps {
@@ -109,7 +91,7 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
   const { measure, isForChild } = useEnvironment();
   const { chart, desks, requests, cutAt, renewedAt } = facts;
   const isWide = width > 500;
-  const { banner, left, top, pitch, bar, clients, row, size } = isWide ? WIDE : NARROW;
+  const { banner, left, top, pitch, bar, clients, size } = isWide ? WIDE : NARROW;
   const lease = chart.lines[0]?.spans.find(({ tone }) => tone === "leader");
   // Replies that take over a second get their own arrows, and the lease that they would wrongly start.
   const late =
@@ -128,6 +110,27 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
     isOldNews(client, facts) ? { ...client, says: null } : client,
   );
   const look = { thickness: bar, size };
+  const handover = chart.lines[0]?.spans.find(({ tone }) => tone === "plain" || tone === "traitor");
+  const isOverlap = handover?.tone === "traitor";
+  // The outage grows with the time, until a new leader's election fixes its length.
+  const isGrowing = lease && cutAt !== null && time > lease.to! && facts.leaders.length === 1;
+  const band = handover ?? (isGrowing ? { from: lease.to!, to: time } : null);
+  const [bandLeft, bandRight] = band ? [xOf(band.from), xOf(band.to ?? end)] : [0, 0];
+  const bandLabel = (
+    isOverlap
+      ? ["two leases!", "two\nleases!"]
+      : isWide
+        ? ["no server can answer", "no server\ncan answer"]
+        : ["no server\ncan answer", "no one\nanswers"]
+  )
+    .map((text) =>
+      isForChild
+        ? text.replace("server", "one").replace("two", "both").replace("leases", "answer")
+        : text,
+    )
+    .find((text) =>
+      text.split("\n").every((line) => measure(line, size) + 2 < bandRight - bandLeft),
+    );
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -138,9 +141,9 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
         isHidden={false}
       />
       <Scenery
-        y={clients - row / 2 - 2}
+        y={clients}
         width={width}
-        height={2 * row + 4}
+        height={axis - clients}
         opacity={0.6}
         fill={SCENERY.stone}
       />
@@ -158,6 +161,18 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
         hue="gray"
         size={13}
       />
+      {band && (
+        <rect
+          x={bandLeft}
+          y={top}
+          width={bandRight - bandLeft}
+          height={axis - top}
+          style={{
+            fill: tint(isOverlap ? "bad" : "gray", 0.3),
+            stroke: color(isOverlap ? "bad" : "gray"),
+          }}
+        />
+      )}
       {cutAt !== null && cutAt > start && (
         <At x={xOf(cutAt)} y={flag}>
           <path
@@ -176,7 +191,12 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
         </At>
       )}
       <At x={xOf(time)} y={flag}>
-        <path d={`M0 12 V${axis - flag}`} strokeWidth={3} style={{ stroke: EDGE }} />
+        {/* The line stops short of the band's label. */}
+        <path
+          d={`M0 12 V${(isOverlap ? yOf(1) : clients) - flag}`}
+          strokeWidth={3}
+          style={{ stroke: EDGE }}
+        />
         {(cutAt === null || xOf(time) - xOf(cutAt) > (isWide ? 34 : 66)) && (
           <Chip text="now" hue="ink" look="solid" size={13} />
         )}
@@ -184,8 +204,15 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
       {desks.map((desk, i) => {
         const { id, role, city } = desk;
         const isGray = role === "leader" && isDeposed(desk, facts);
-        const spans = chart.lines[i]!.spans.filter(({ state }) => state !== "open");
-        const overlap = spans.find(({ tone }) => tone === "traitor");
+        // Promises to the next leader would only distract from the handover.
+        const spans = chart.lines[i]!.spans.filter(
+          ({ state, tone, from }) =>
+            state !== "open" &&
+            (tone === "leader" ||
+              (tone === "follower" &&
+                from < (lease?.to ?? end) &&
+                (!isOverlap || from < handover.from))),
+        );
         return (
           <g key={id}>
             {isWide ? (
@@ -212,20 +239,26 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
                 {...look}
                 from={xOf(span.from)}
                 to={xOf(span.to ?? end)}
-                covered={xOf(
-                  Math.min(span.to ?? end, overlap && overlap !== span ? overlap.from : end),
-                )}
+                covered={i === 0 && isOverlap ? bandLeft : xOf(span.to ?? end)}
                 y={yOf(i)}
-                hue={HUES[span.tone ?? ""] ?? "gray"}
+                hue={span.tone === "leader" ? "orange" : "blue"}
                 text={span.text ?? ""}
               />
             ))}
           </g>
         );
       })}
-      {/* The outage grows with the time, until a new leader's election fixes its length. */}
-      {lease && cutAt !== null && time > lease.to! && facts.leaders.length === 1 && (
-        <Bar {...look} from={xOf(lease.to!)} to={xOf(time)} y={yOf(0)} hue="gray" text="outage" />
+      {isOverlap && (
+        <Bar {...look} from={bandLeft} to={bandRight} y={yOf(0)} hue="bad" text="too long" />
+      )}
+      {bandLabel && (
+        <Text
+          x={(bandLeft + bandRight) / 2}
+          y={yOf(isOverlap ? 2 : 0)}
+          text={bandLabel}
+          size={size}
+          hue={isOverlap ? "bad" : undefined}
+        />
       )}
       {late && (
         <>
@@ -257,29 +290,13 @@ function Picture({ facts, width, height, time }: PictureProps<Leases>) {
           />
         </>
       )}
-      {facts.clients.map(({ id }, i) => {
-        const own = requests.filter(({ client, at }) => client === id && at > start);
-        return (
-          <At key={id} y={clients + i * row}>
-            <Head id={id} x={25} mood="neutral" size={0.75 * row} />
-            {isWide && <Text x={46} anchor="start" text={id} />}
-            {own.map(({ at, says, state }, j) => {
-              // A label goes to the left of its dot, if the previous request leaves it room.
-              const room = xOf(at) - (j > 0 ? xOf(own[j - 1]!.at) : left);
-              if (says === null || (measure(says, 13) + 28 >= room && xOf(at) < left + 40))
-                return null;
-              return (
-                <At key={at} x={xOf(at)}>
-                  <Mark kind={MARKS[state]} size={18} />
-                  {measure(says, 13) + 28 < room && (
-                    <Chip x={-12} anchor="end" text={says} hue={OUTCOMES[state]} size={13} />
-                  )}
-                </At>
-              );
-            })}
-          </At>
-        );
-      })}
+      <At y={clients}>
+        <Requests
+          requests={requests.filter(({ at }) => at > (cutAt ?? start))}
+          xOf={xOf}
+          isWide={isWide}
+        />
+      </At>
     </>
   );
 }

@@ -87,6 +87,12 @@ function Picture({ width: fullWidth, height }: PictureProps<null>) {
         height={ROWS.axis - ROWS.write}
         style={{ fill: tint("green", 0.22) }}
       />
+      {["Rome", "Oslo"].map((city, i) => (
+        <At key={city} x={xOf(6 * i - 3)} y={ROWS.write}>
+          <Landmark city={city} x={-21} y={0} size={26} />
+          <Text x={-5} anchor="start" text={city} />
+        </At>
+      ))}
       <Person id="c1" x={32} y={ROWS.write} size={48} mood="happy" />
       <Person id="c2" x={32} y={ROWS.bob + 4} size={48} mood="neutral" />
       <Chip

@@ -287,7 +287,7 @@ export function Checklist({
       </g>
       {!isForChild && (
         <>
-          {question(-54, isNoted, isLeader ? "Last commit?" : "Read index?")}
+          {question(-54, isNoted, "Read index?")}
           {/* A server applies an entry as soon as it's committed, so a leader's read index is always applied. */}
           <Text
             y={-36}

@@ -3,7 +3,7 @@ import type { Illustration } from "#sdk";
 import type { Airport } from "../../../../lessons/raft-reads/illustrations.ts";
 import { scenario } from "../../../../lessons/raft-reads/scenario.ts";
 import { figureOf, play } from "../../../../lessons/testing/play.ts";
-import { isDeposed, isWithheld } from "./stale.ts";
+import { isDeposed, isWithheld, silenceAt } from "./stale.ts";
 
 test.each([
   ["2-a-leader-too-many.txt", 8.55, false],
@@ -23,4 +23,18 @@ test.each([
   const leaders = facts.desks.filter(({ role }) => role === "leader");
   expect(leaders).toHaveLength(expected.length + 1);
   expect(leaders.filter((desk) => isDeposed(desk, facts)).map(({ id }) => id)).toEqual(expected);
+});
+
+test("the silence counts from the latest heartbeat, and only while the leader is down", () => {
+  const run = play(scenario, "6-a-promise.txt", 4.19);
+  const { facts } = figureOf(run, "airport") as Illustration<Airport>;
+  expect(silenceAt(5e6, facts)).toBeNull();
+  const desks = facts.desks.map((desk, i) =>
+    i === 0
+      ? { ...desk, role: "down" as const, timer: null }
+      : { ...desk, timer: { ends: (3 + i) * 1e6, length: 3e6 } },
+  );
+  expect(silenceAt(5e6, { ...facts, desks })).toBe(3e6);
+  const electing = desks.with(2, { ...desks[2]!, timer: null });
+  expect(silenceAt(5e6, { ...facts, desks: electing })).toBeNull();
 });

@@ -24,3 +24,13 @@ export function isOldNews(
 ): boolean {
   return state === "served" && !flewTo && show !== null && !says?.includes(show);
 }
+
+/** Returns how long ago the last heartbeat arrived, if the followers are waiting out their promises to a dead leader. */
+export function silenceAt(time: number, { desks }: Airport): number | null {
+  const starts = desks.flatMap(({ timer }) => (timer ? [timer.ends - timer.length] : []));
+  // A server forgets its promise once an election starts, which ends the count.
+  const isWaiting =
+    desks.some(({ role }) => role === "down") &&
+    desks.every(({ role, timer }) => role === "down" || (role !== "leader" && timer !== null));
+  return isWaiting && starts.length > 0 ? time - Math.max(...starts) : null;
+}
