@@ -122,3 +122,16 @@ at 100ms client c1 leave s4; at 4s client c1 join s4; at 7s client c1 join s6`;
     facts: { headline: { title: "5 moves", text: "2 wasted" } },
   });
 });
+
+test("a spotlight counts its server’s keys only until that server leaves", () => {
+  expect(factsAt("7-twenty-places", 0.95, "one-server").headline).toEqual({
+    title: "4 of 16",
+    text: "belong to s3",
+  });
+  expect(factsAt("7-twenty-places", 3, "one-server").headline.text).toBe("keys moved");
+});
+
+test("the lab’s picture has a ring only under a placement that uses one", () => {
+  expect(factsAt("6-one-place", 0.95, "counter").points).toHaveLength(4);
+  expect(factsAt("1-the-remainder", 0.95, "counter").points).toEqual([]);
+});

@@ -70,6 +70,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly only: readonly string[] | null;
   /** The positions of one server, if the picture is about the arcs that end there. */
   readonly spotlight: readonly number[] | null;
+  /** What one step or round is about: the hash before it's divided, A's virtual nodes, or the final's smaller shelves. */
+  readonly topic?: "hash" | "names" | "limit";
 }
 
 /** Returns the positions of a server's first `length` virtual nodes. */
@@ -145,6 +147,7 @@ interface Options {
   readonly only?: Kitchen["only"];
   /** The server whose arcs stand out, even after it has left. */
   readonly focus?: NodeId;
+  readonly topic?: Kitchen["topic"];
 }
 
 const kitchenOf = (
@@ -161,6 +164,7 @@ const kitchenOf = (
     since = 0,
     only = null,
     focus,
+    topic,
   }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
@@ -202,6 +206,11 @@ const kitchenOf = (
       const servers = serversIn(world, ring, spares);
       const most = Math.max(...servers.map(({ count }) => count));
       const busiest = { title: `${most} keys`, text: "fullest shelf" };
+      const focused = servers.find((one) => one.id === focus && one.isMember);
+      const share = focused && {
+        title: `${focused.count} of ${keys.length}`,
+        text: `belong to ${focused.id}`,
+      };
       const by = view.members.length;
       // A departure that only sets the scene isn't shown as a change.
       const isSetup = since > 0 && by < (changeIn(world).before?.members.length ?? 0);
@@ -217,7 +226,7 @@ const kitchenOf = (
             const moved = key.moved || (keepsMarks && (trips[key.id]?.length ?? 0) > 1);
             return { ...key, moved, ...(stored && { emblem: emblemOf(key.id, stored.value) }) };
           }),
-          headline: hasTally ? tally : showsBusiest && isSettled ? busiest : headline,
+          headline: hasTally ? tally : showsBusiest && isSettled ? busiest : (share ?? headline),
           hasTally,
           formerOwners: tableOf(changeIn(world).before ?? view, keysIn(world)),
           wasted: wastedIn(world, ring),
@@ -231,6 +240,7 @@ const kitchenOf = (
           hasBob,
           only,
           spotlight: focus ? seatsOf(focus, view.virtual) : null,
+          ...(topic && { topic }),
           servers,
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
@@ -252,6 +262,8 @@ const kitchenOf = (
 
 export interface Counter extends Pick<Kitchen, "servers" | "keys" | "headline" | "wasted"> {
   readonly placement: string;
+  /** The ring's positions, or none under a placement that has no ring. */
+  readonly points: Kitchen["points"];
 }
 
 /** The most servers, including spares, and the most keys that fit on the lab's counter. */
@@ -275,6 +287,7 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
     title: "Who has which recipe?",
     facts: {
       placement: PLACEMENT_NAMES[view.placement],
+      points: ring.points,
       wasted: wastedIn(world, ring),
       headline,
       servers: serversIn(
@@ -290,6 +303,7 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
 export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
 export const dinner = kitchenOf("dinner", "Who has the carrot and the pizza?", { hasBob: true });
 export const firstSteps = [
+  kitchenOf("first-hash", "Who has which recipe?", { topic: "hash" }),
   kitchenOf("seats", "Where does each server sit?", { name: "consistent-hashing/bend", only: [] }),
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
 ];
@@ -306,6 +320,11 @@ export const withSpares = [
     spares: ["s1", "s2", "s3", "s4", "s5", "s6"],
   }),
   kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
+  kitchenOf("small-shelves", "Will every shelf hold?", {
+    spares: ["s5"],
+    showsBusiest: true,
+    topic: "limit",
+  }),
   kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];
 /** Shows where a store with three replicas would keep the pizza. The protocol itself keeps one copy. */
@@ -313,6 +332,7 @@ export const replicas = kitchenOf("replicas", "What if there were three copies?"
 
 export const closeUps = [
   kitchenOf("busiest", "Does everyone get a fair share?", { showsBusiest: true }),
+  kitchenOf("three-hats", "What if everyone had three seats?", { topic: "names" }),
   kitchenOf("one-server", "Who owns s3’s many little arcs?", { focus: "s3" }),
   kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
   fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),

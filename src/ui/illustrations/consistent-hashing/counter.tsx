@@ -1,4 +1,4 @@
-/** The lab's kitchen: every chef at one long counter with their plates, and the clients and the registry in front of it. */
+/** The lab's kitchen: the ring, every chef at one long counter with their plates, and the clients and the registry in front of it. */
 import type { Counter } from "../../../protocols/consistent-hashing/kitchen.ts";
 import {
   along,
@@ -20,25 +20,31 @@ import {
   type PictureProps,
   type Point,
 } from "../kit/index.ts";
+import { LabRing } from "./parts/LabRing.tsx";
 import { Chef, hueIn, Moved, Plate, Wall } from "./parts/Props.tsx";
 
 type Props = PictureProps<Counter>;
 
 /** The counter runs from `top` to `bottom`, and `front` is the middle of the row in front of it. */
 const WIDE = { board: 40, chef: 46, top: 172, bottom: 306, front: 394, person: 66, font: 19 };
-const NARROW = { board: 28, chef: 28, top: 122, bottom: 214, front: 290, person: 42, font: 13 };
+const NARROW = { board: 62, chef: 28, top: 146, bottom: 226, front: 290, person: 42, font: 13 };
+
+/** On a laptop, the ring takes this much room beside the counter. On a phone, it goes on the board. */
+const RING_WIDTH = 236;
 
 const REGISTRY = "m1";
 const CLIENTS = ["c1", "c2"];
 
 function layOut({ facts, width }: Props) {
   const sizes = width > 500 ? WIDE : NARROW;
-  const pitch = (width - 16) / facts.servers.length;
+  const left = width > 500 && facts.points.length > 0 ? RING_WIDTH : 8;
+  const pitch = (width - left - 8) / facts.servers.length;
   const margin = 0.8 * sizes.person;
   const others: Record<string, number> = { c1: margin, [REGISTRY]: width / 2, c2: width - margin };
   const xOf = (id: string) =>
-    others[id] ?? 8 + pitch * (facts.servers.findIndex((one) => one.id === id) + 0.5);
-  return { ...sizes, pitch, xOf, isServer: (id: string) => !(id in others) };
+    others[id] ?? left + pitch * (facts.servers.findIndex((one) => one.id === id) + 0.5);
+  const chef = Math.min(sizes.chef, pitch / 1.5);
+  return { ...sizes, chef, pitch, xOf, isServer: (id: string) => !(id in others) };
 }
 
 /** Draws each server's plates in a grid. They shrink until the largest pile fits. */
@@ -48,7 +54,7 @@ function Plates(props: Props) {
   const pileOf = (id: string) => facts.keys.filter(({ node }) => node === id);
   const most = Math.max(...facts.servers.map(({ id }) => pileOf(id).length));
   const [across, down] = [pitch - 8, bottom - top - 14];
-  let columns = 3;
+  let columns = 2;
   while (columns * Math.floor((down * columns) / across) < most) columns++;
   const size = across / columns;
   return facts.keys.map((dish) => {
@@ -128,6 +134,8 @@ function Picture(props: Props) {
   const { nodeOf } = useEnvironment();
   const { board, chef, top, bottom, front, person, font, pitch, xOf } = layOut(props);
   const isWide = width > 500;
+  const hasRing = facts.points.length > 0;
+  const inset = hasRing && !isWide ? board : 0;
   return (
     <>
       <Wall width={width} height={height} />
@@ -140,7 +148,18 @@ function Picture(props: Props) {
         strokeWidth={4}
         style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
-      <Text x={width / 2} y={12 + board / 2} text={summaryOf(facts)} size={font} />
+      <Text
+        x={(width + inset) / 2}
+        y={12 + board / 2}
+        text={summaryOf(facts)}
+        size={font}
+        max={0.8 * width - inset}
+      />
+      {hasRing && (
+        <At x={isWide ? RING_WIDTH / 2 : 0.08 * width + 36} y={isWide ? 196 : 12 + board / 2}>
+          <LabRing facts={facts} radius={isWide ? 104 : 24} />
+        </At>
+      )}
       {facts.servers.map((server) => {
         const { id, isMember } = server;
         const count = facts.keys.filter(({ node }) => node === id).length;

@@ -76,6 +76,13 @@ function Numbered({ facts, width, height, messages }: Props) {
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
 
   const owner = facts.servers.find(({ label }) => label === String(remainder))?.id;
+  const { headline, wasted } = facts;
+  // Once keys start to move, the board counts them instead.
+  const hasMoved = facts.keys.some(({ moved }) => moved);
+  const tally = `${headline.title} ${headline.text}${wasted.length > 0 ? `,\n${wasted.length} of them for nothing` : ""}`;
+  const division =
+    facts.topic === "hash" ? "" : `\n÷ ${by} leaves remainder ${remainder}, so ask ${owner}`;
+  const rule = isForChild ? `Eeny, meeny, miny… ${owner}!` : `hash(“pizza”) = ${hash}${division}`;
   return (
     <>
       <rect
@@ -87,19 +94,16 @@ function Numbered({ facts, width, height, messages }: Props) {
         strokeWidth={5}
         style={{ fill: SCENERY.paper, stroke: SCENERY.wood }}
       />
-      <Emblem name="pizza" x={0.15 * width} y={10 + board / 2} size={0.65 * board} />
+      {!hasMoved && <Emblem name="pizza" x={0.15 * width} y={10 + board / 2} size={0.65 * board} />}
       <Text
-        x={0.55 * width}
+        x={(hasMoved ? 0.5 : 0.55) * width}
         y={10 + board / 2}
         size={size}
-        text={
-          isForChild
-            ? `Eeny, meeny, miny… ${owner}!`
-            : `hash(“pizza”) = ${hash}\n÷ ${by} leaves remainder ${remainder}, so ask ${owner}`
-        }
+        text={hasMoved ? tally : rule}
+        hue={hasMoved && headline.severity === "bad" ? "bad" : undefined}
       />
       <Stations facts={facts} messages={messages} width={width} top={top} plate={plate} />
-      {pizza && owner && pizza.node !== owner && (
+      {pizza && owner && pizza.node !== owner && facts.cooks.length === 0 && (
         <>
           <Arrow
             from={[stationX(facts, pizza.node, width), edge + 2]}
@@ -134,6 +138,7 @@ function Numbered({ facts, width, height, messages }: Props) {
           to={[stationX(facts, id, width), edge + 2]}
           bend={-0.7 * size}
           messages={messages}
+          hasLabel={!hasMoved}
           isBare={!messages.some(({ from, to }) => from === "c1" && to === id)}
         />
       ))}
@@ -144,9 +149,11 @@ function Numbered({ facts, width, height, messages }: Props) {
 /** The ring: the round table, the shelves, and everything that travels between them. */
 function Round({ facts, width, messages, deciding }: Props) {
   const layout = width > 500 ? WIDE : NARROW;
-  const { radius, seats, shelves, shelvesEnd, cook, cooks, hats } = layout;
+  const { radius, seats, shelves, shelvesEnd, cook, hats } = layout;
   const { actionOn, dialFor, isChallenge, isForChild, you } = useEnvironment();
   const { servers } = facts;
+  // In the final challenge, Alice takes Bob's spot, where her messages to E have room.
+  const cooks = isChallenge ? ([layout.cooks[1], layout.cooks[0]] as const) : layout.cooks;
   // Chefs with many seats stand beside their shelves, so the table moves over to keep its hats clear of them.
   const isAside =
     width > 500 && !dialFor(VIRTUAL) && servers.every((one) => one.seats.length !== 1);
@@ -331,7 +338,7 @@ function Round({ facts, width, messages, deciding }: Props) {
           to={endOf(one.to)}
           bend={bendOf(one)}
           messages={[one]}
-          hasLabel={one.fate === "flying"}
+          hasLabel={one.fate === "flying" && (width > 500 || !isChallenge)}
         />
       ))}
       {standIn && width > 500 && (

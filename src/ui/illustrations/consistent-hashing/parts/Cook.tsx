@@ -82,8 +82,7 @@ export function Cook({
   const remark = isCooking
     ? reportOf(nodeOf(id)?.view.caption ?? "", isForChild)
     : opinionOf(facts, isChallenge);
-  // Under mod N, the misplaced pizza needs the room beside Alice.
-  const speaks = isCooking || (id === "c1" && !isQuiet && !facts.division);
+  const speaks = isCooking || (id === "c1" && !isQuiet);
   const bubble = {
     side: "right",
     x: size / 2 + (isNameBeside ? 42 : 0),

@@ -36,14 +36,16 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   const isWide = width > 150;
   const items = server.shelf;
   // Sent copies are counted separately, because their new owner may be counting them too.
-  const sent = isWide && gained === 0 ? items.filter(({ isSent }) => isSent).length : 0;
+  const sent = isWide ? items.filter(({ isSent }) => isSent).length : 0;
   const tally = sent > 0 ? `${server.count - sent} (+${sent} sent)` : server.count;
-  const hasSlots = isWide && !!facts.keys[0]?.emblem;
+  const hasSlots = (isWide || height > 60) && !!facts.keys[0]?.emblem;
+  const hasLimit = facts.topic === "limit";
+  const isFull = hasSlots && !hasLimit && server.count - sent === CAPACITY;
   const isOver = !server.hasLeft && isOverloaded(server, facts, isChallenge);
   // In the final challenge, a cracked shelf sags into the labels below it, and its own arrivals are what matter.
   const isBystander =
     isChallenge && !isOver && facts.servers.some((one) => isOverloaded(one, facts, true));
-  const rows = !isWide && items.length > 5 ? 2 : 1;
+  const rows = !isWide && (hasSlots || items.length > 5) ? 2 : 1;
   const board = height - 10;
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
   const labelY = Math.max(10, board - (isWide ? 40 : rows > 1 ? 42 : 33));
@@ -80,7 +82,7 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
         look={isGone || isLeaving ? "open" : "solid"}
         size={13}
       />
-      {!isHidden && isWide && (isDown || isOver || (hasSlots && server.count === CAPACITY)) && (
+      {!isHidden && isWide && (isDown || isOver || isFull) && (
         <Text
           x={width}
           y={labelY}
@@ -90,32 +92,38 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
           size={13}
         />
       )}
-      {hasSlots && !isHidden && !isForChild && !isBystander && gained > 0 && (
-        <Text
-          x={80}
-          y={labelY}
-          anchor="start"
-          text={`${gained} new`}
-          hue={hue}
-          size={15}
-          weight={800}
-        />
-      )}
+      {hasSlots &&
+        isWide &&
+        !isHidden &&
+        !isForChild &&
+        !isBystander &&
+        sent === 0 &&
+        gained > 0 && (
+          <Text
+            x={80}
+            y={labelY}
+            anchor="start"
+            text={`${gained} new`}
+            hue={hue}
+            size={15}
+            weight={800}
+          />
+        )}
       {hasSlots &&
         !isGone &&
         !isCracked &&
-        Array.from({ length: isChallenge ? GOAL : CAPACITY }, (_, i) => (
+        Array.from({ length: hasLimit ? GOAL : CAPACITY }, (_, i) => (
           <rect
             key={i}
-            x={5 + size * i}
-            y={board - size - 1}
+            x={5 + size * (i % columns)}
+            y={board - size * (Math.floor(i / columns) + 1) - 1}
             width={size - 2}
-            height={size}
-            rx={4}
-            style={{ fill: tint(hue, 0.14) }}
+            height={size - 1}
+            rx={size / 6}
+            style={{ fill: tint(hue, isWide ? 0.14 : 0.25) }}
           />
         ))}
-      {isChallenge && hasSlots && !isGone && (
+      {hasLimit && hasSlots && isWide && !isGone && (
         <Explained as={`Limit: at most ${GOAL} recipes once B retires`}>
           <path
             d={`M${4 + size * GOAL} ${board} v${-size - 4}`}

@@ -5,7 +5,6 @@ import {
   At,
   EDGE,
   SCENERY,
-  Text,
   tint,
   useEnvironment,
   type Point,
@@ -43,8 +42,7 @@ function slotOf(facts: Kitchen, dish: Dish): number {
 
 export function Stations({ facts, messages, width, top, plate }: StationsProps) {
   const { isForChild } = useEnvironment();
-  const { servers, keys, division, wasted, headline } = facts;
-  const hasMoved = keys.some(({ moved }) => moved);
+  const { servers, keys, division, wasted } = facts;
   const chef = Math.max(24, 1.15 * plate);
   // Plates shrink when there are too many stations for them to fit.
   const size = Math.min(plate, width / servers.length / (1.3 * COLUMNS));
@@ -110,15 +108,6 @@ export function Stations({ facts, messages, width, top, plate }: StationsProps) 
             </At>
           );
         })}
-      {hasMoved && plate > 40 && (
-        <Text
-          x={width / 2}
-          y={top + counterDepth(plate) + 19}
-          text={`${headline.title} ${headline.text}${wasted.length > 0 ? `, ${wasted.length} of them for nothing` : ""}`}
-          hue={headline.severity === "bad" ? "bad" : undefined}
-          size={20}
-        />
-      )}
     </>
   );
 }

@@ -32,13 +32,13 @@ export const span = (from: number, to: number) => (to - from + 1) % 1;
 const spoke = (at: number, from: number, to: number) =>
   `M${polar(at, from).join(" ")} L${polar(at, to).join(" ")}`;
 
-function arc(from: number, to: number, radius: number): string {
+export function arc(from: number, to: number, radius: number): string {
   const length = span(from, to) || 0.9999;
   return `M${polar(from, radius).join(" ")} A${radius} ${radius} 0 ${length > 0.5 ? 1 : 0} 1 ${polar(from + length, radius).join(" ")}`;
 }
 
 /** Gives each plate the outermost track in which it doesn't cover another one. */
-function inTracks(keys: Kitchen["keys"], gap: number) {
+export function inTracks(keys: Kitchen["keys"], gap: number) {
   const placed: { dish: Kitchen["keys"][number]; track: number }[] = [];
   for (const dish of keys.toSorted((a, b) => a.at - b.at)) {
     const near = placed.filter(
@@ -90,9 +90,11 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
   // The child's question about the mango comes before the beat that adds the other keys.
   const placed =
     only && !isForChild ? facts.keys.filter(({ id }) => only.includes(id)) : facts.keys;
-  // The picture of replicas is about one key.
+  // The picture of replicas is about one key, and a spotlight is about one server's keys.
   const keys =
-    facts.replicas.length > 0 ? placed.filter(({ id }) => id === facts.lookup?.key) : placed;
+    facts.replicas.length > 0
+      ? placed.filter(({ id }) => id === facts.lookup?.key)
+      : placed.filter(({ at }) => isLit(at));
   const isClock = only !== null && !isForChild;
   const plate = radius / 4.8;
   const rim = radius / 11;
@@ -128,10 +130,9 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             key={at}
             d={`${arc(points.at(i - 1)!.at, at, radius)} L0 0 Z`}
             style={{
-              fill: tint(
-                open ? "gray" : hueIn(facts, node),
-                !spotlight ? 0.24 : isLit(at) ? 0.55 : 0.1,
-              ),
+              fill: isLit(at)
+                ? tint(open ? "gray" : hueIn(facts, node), spotlight ? 0.55 : 0.24)
+                : "none",
             }}
           />
         ))}
@@ -198,27 +199,15 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             <path
               key={dish.id}
               d={spoke(dish.at, depthOf(track), radius)}
-              opacity={isLit(dish.at) ? 1 : 0.65}
               strokeWidth={2.5}
               style={{ stroke: color(hueIn(facts, dish.node)) }}
             />
           ),
       )}
-      {/* A faded plate gets an opaque base, so that the arcs and lines don't show through its food. */}
-      {plates.map(({ dish, track }) => {
-        const [cx, cy] = polar(dish.at, depthOf(track));
-        return (
-          dish.emblem &&
-          !isLit(dish.at) && (
-            <circle key={dish.id} {...{ cx, cy }} r={plate / 2} style={{ fill: SCENERY.paper }} />
-          )
-        );
-      })}
       {plates.map(({ dish, track }, i) => (
         <At
           key={dish.id}
           {...placeAt(dish.at, dish.emblem ? depthOf(track) : outer - (i % 4) * (plate / 4))}
-          opacity={isLit(dish.at) ? 1 : 0.65}
         >
           {dish.emblem ? (
             <Plate
@@ -348,7 +337,8 @@ function SavedSeats({
     all.map(({ at }) => at),
     (1.1 * size) / (2 * Math.PI * orbit),
   );
-  return all.map(({ at, server: { id, epoch, isMember } }, i) => (
+  const named = facts.topic === "names" && isWide && !isForChild ? "s1" : undefined;
+  return all.map(({ at, server: { id, epoch, isMember, seats } }, i) => (
     <g key={at} opacity={isMember ? 1 : 0.55}>
       <path
         d={`M${polar(at, radius).join(" ")} L${polar(places[i]!, orbit).join(" ")}`}
@@ -359,6 +349,16 @@ function SavedSeats({
         <At y={0.62 * size}>
           <VirtualNode hue={hueOf(epoch)} size={size} isSolid={isForChild} letter={id} />
         </At>
+        {id === named && (
+          <Chip
+            x={-6}
+            y={polar(at, 1)[1] > 0 ? 29 : -29}
+            text={`A#${seats.indexOf(at)}`}
+            hue={hueOf(epoch)}
+            look="solid"
+            size={15}
+          />
+        )}
       </At>
     </g>
   ));
