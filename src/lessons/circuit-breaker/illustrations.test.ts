@@ -85,12 +85,15 @@ test("the scoreboard agrees with the final challenge’s checks", () => {
   const slowdown = "rule breaker off; at 2s set speed 25%; at 9s set speed 100%";
   expect(resultsOf(`rule retry-budget off; ${slowdown}`).total.page).toBe(23);
   expect(resultsOf(slowdown).total.page).toBe(61);
+  const afterFreeze = (openTime: string) =>
+    resultsOf(`set open-time ${openTime}; at 2s pause s1; at 9s resume s1`);
+  const pages = ["500ms", "2s", "5s"].map((openTime) => afterFreeze(openTime).total.page);
+  expect(pages).toEqual([92, 95, 56]);
   const averageWait = (openTime: string) => {
-    const { total, waited } = resultsOf(
-      `set open-time ${openTime}; at 2s pause s1; at 9s resume s1`,
-    );
+    const { total, waited } = afterFreeze(openTime);
     return waited / 1e6 / (total.page + total.quickError + total.slowError);
   };
   expect(averageWait("500ms")).toBeCloseTo(0.65);
+  expect(averageWait("2s")).toBeCloseTo(0.61);
   expect(averageWait("5s")).toBeCloseTo(0.55);
 });

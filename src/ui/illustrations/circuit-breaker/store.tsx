@@ -76,7 +76,7 @@ function Chart(props: PictureProps<Store>) {
     const Focused = FOCUSED[focus];
     return <Focused {...props} />;
   }
-  if (isChallenge && isBusy) return <Scoreboard {...props} />;
+  if (isChallenge) return isBusy ? <Scoreboard {...props} /> : <Attempts {...props} />;
   if (DEFENSES.some(({ label }) => isOffered(label))) return <Defenses {...props} />;
   if (!isLab && past.some(({ length }) => length > STORM)) return <Load {...props} />;
   // The other two states don't matter until the breaker has opened.

@@ -28,7 +28,7 @@ export const hueFor = (isRetry: boolean): Hue => hueOf(isRetry ? "retry" : "requ
 
 /** Draws each attempt as a bar that fills until its timeout, with the backoff in between. */
 export function Attempts({ facts: { tries, config, clients }, width, height, time }: Props) {
-  const { isForChild } = useEnvironment();
+  const { isForChild, isChallenge } = useEnvironment();
   const { timeout } = config;
   const scale = (width - 24) / (11.5 * SECOND);
   const xOf = (t: number): number => 12 + scale * (t - (tries[0]?.sent ?? 0));
@@ -37,12 +37,12 @@ export function Attempts({ facts: { tries, config, clients }, width, height, tim
   return (
     <>
       <path d={`M8 ${y} H${width - 8}`} strokeWidth={2} style={{ stroke: FAINT }} />
-      {tries.length < 3 && (
+      {(tries.length < 3 || isChallenge) && (
         <Text
           x={width - 12}
           y={y - size}
           anchor="end"
-          text={`c1’s ${isForChild ? "tries" : "attempts"} over time`}
+          text={isChallenge ? "c1’s tries" : `c1’s ${isForChild ? "tries" : "attempts"} over time`}
           hue="gray"
           size={size}
         />
