@@ -12,6 +12,9 @@ const MIN_OPENING_PLANS = 3;
 /** The largest shares of the available plans that may clear a round, pass every round, and win gold. */
 const MAX_SHARE = { clearing: 2 / 3, passing: 0.4, gold: 0.08 };
 
+/** The largest share of the plans that cleared a round that may clear the next one unchanged. */
+const MAX_CARRIED = 1 / 2;
+
 /** A plan with its results, up to the first round that it fails. */
 export interface Trial {
   readonly plan: Plan;
@@ -166,6 +169,13 @@ export function findFlaws(challenge: FinalChallenge, trials: readonly Trial[]): 
     const clearing = available.filter((trial) => clears(trial, i)).length;
     const isFair = clearing > 0 && clearing <= MAX_SHARE.clearing * available.length;
     require(isFair, `${clearing} of the ${available.length} available plans clear “${title}.”`);
+    // An unchanged plan may pass the last round, because there's still a better medal to try for.
+    if (i > 0 && i < rounds.length - 1) {
+      const before = availableIn(challenge, trials, i - 1).filter((trial) => clears(trial, i - 1));
+      const carried = before.filter((trial) => clears(trial, i)).length;
+      const flaw = `${carried} of ${before.length} plans clear “${title}” unchanged.`;
+      require(carried <= MAX_CARRIED * before.length, flaw);
+    }
     require(failuresIn(available, i).length > 0, `No plan fails in “${title}.”`);
     const given = new Set(failuresIn(trials, i).map(({ results }) => results[i]!.hint));
     require(!given.has(null), `A failure in “${title}” has no hint.`);
