@@ -170,6 +170,6 @@ export default {
     [720, 170],
     [360, 170],
   ],
-  describe: streetDrawing.describe,
+  describe: (props) => streetDrawing.describe(props),
   Picture,
 } satisfies Drawing<Waiting>;

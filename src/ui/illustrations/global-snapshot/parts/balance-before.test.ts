@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { balanceBefore } from "./balance-before.ts";
+import { balanceBefore, type Ledger } from "./balance-before.ts";
 
-const facts = {
+const facts: Ledger = {
   banks: [{ id: "p" }, { id: "q" }],
   audit: { money: 200 },
   diagram: {

@@ -29,7 +29,7 @@ test("the silence counts from the latest heartbeat, and only while the leader is
   const run = play(scenario, "6-a-promise.txt", 4.19);
   const { facts } = figureOf(run, "airport") as Illustration<Airport>;
   expect(silenceAt(5e6, facts)).toBeNull();
-  const desks = facts.desks.map((desk, i) =>
+  const desks: Airport["desks"] = facts.desks.map((desk, i) =>
     i === 0
       ? { ...desk, role: "down" as const, timer: null }
       : { ...desk, timer: { ends: (3 + i) * 1e6, length: 3e6 } },
