@@ -4,7 +4,7 @@ import { scenario } from "./scenario.ts";
 
 test("Bob marches alone after his ack is captured", () => {
   expect(figureOf(play(scenario, "2-the-confirmation-is-lost.txt", 2.6), "valley")).toMatchObject({
-    facts: { attackers: ["g2"], acks: 1, captures: [{ number: 1 }] },
+    facts: { attackers: ["g2"], acks: 1, captures: [{ number: 1, isUnread: false }] },
   });
 });
 
@@ -32,6 +32,12 @@ test("the chain of nights forces Bob to attack without a plan", () => {
 test("night falls even while Alice is down", () => {
   expect(figureOf(play(scenario, "at 2.7s crash g1", 3.5), "valley")).toMatchObject({
     facts: { night: 2, attackers: null },
+  });
+});
+
+test("a plan that reaches a crashed general is unread, not captured", () => {
+  expect(figureOf(play(scenario, "at 0.5s crash g2", 1.9), "valley")).toMatchObject({
+    facts: { captures: [{ number: 0, isUnread: true }] },
   });
 });
 

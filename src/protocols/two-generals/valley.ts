@@ -8,6 +8,8 @@ import type { logEvents } from "./text.ts";
 export interface Capture {
   /** The message's number: 0 is the plan, and the rest are acknowledgments. */
   readonly number: number;
+  /** Whether the messenger got through, only to find that the general had crashed. */
+  readonly isUnread: boolean;
 }
 
 interface Tonight extends Dawn {
@@ -52,7 +54,8 @@ const valleyMetric = (id: string, hasTimetable: boolean) =>
       drop(state, { data }) {
         const { night, number } = data.message as Letter;
         if (night !== state.night) return state;
-        return { ...state, captures: [...state.captures, { number }] };
+        const isUnread = data.reason === "crashed";
+        return { ...state, captures: [...state.captures, { number, isUnread }] };
       },
       log: {
         planned: (state, { night }, _, world) => ({

@@ -220,6 +220,9 @@ function Road(props: PictureProps<Valley>) {
     const size = runner ? small : isPacked ? (isNarrow ? 0.5 : 0.9) : LONE * scale;
     const outward = side === 0 ? -1 : 1;
     const count = copiesOf(latest.number);
+    const caged = captures.filter((one) => one.number === latest.number && !one.isUnread).length;
+    const hue = latest.number === 0 ? "orange" : "blue";
+    const isAtCamp = latest.isUnread && !runner && captures.every(({ isUnread }) => isUnread);
     const offset =
       captures.length > 1
         ? outward * (isPacked ? 32 * scale + 62 * size : 68 * scale)
@@ -227,20 +230,30 @@ function Road(props: PictureProps<Valley>) {
           ? outward * (isForChild ? 76 : 56) * scale
           : 0;
     // On a phone, the label stays between the generals' labels.
-    const labelX = !isNarrow ? offset : captures.length > 1 ? 44 * outward : 0;
+    const wideX = isAtCamp ? -outward * 0.3 * length : offset;
+    const labelX = !isNarrow ? wideX : captures.length > 1 ? 44 * outward : 0;
     return (
       <g key={side}>
-        <At x={width / 2 + offset} y={runner ? road - 2 * rowHeight : road} scale={size}>
-          <Explained
-            as="Lost message: its sender isn’t told"
-            forChild="Stuck plane: it never gets there"
-          >
-            <Captives
-              count={Math.min(MOST_CAPTIVES, count)}
-              hue={latest.number === 0 ? "orange" : "blue"}
-              direction={-outward}
-            />
-          </Explained>
+        <At
+          x={isAtCamp ? xOf(side, 0.94) : width / 2 + offset}
+          y={runner ? road - 2 * rowHeight : road}
+          scale={size}
+        >
+          {latest.isUnread ? (
+            <Explained
+              as="Unread message: it arrived while the general was down"
+              forChild="Unread plane: this friend was asleep"
+            >
+              <Messenger hue={hue} direction={-outward} isUnread />
+            </Explained>
+          ) : (
+            <Explained
+              as="Lost message: its sender isn’t told"
+              forChild="Stuck plane: it never gets there"
+            >
+              <Captives count={Math.min(MOST_CAPTIVES, caged)} hue={hue} direction={-outward} />
+            </Explained>
+          )}
         </At>
         {!runner && (
           <Chip
@@ -251,7 +264,7 @@ function Road(props: PictureProps<Valley>) {
                 ? `${count} lost`
                 : captures.length > 1
                   ? `${count} ${latest.number === 0 ? "plan" : "ack"}${count > 1 ? "s" : ""}${isNarrow ? "" : " lost"}`
-                  : `${nameOf(latest.number)} captured`
+                  : `${nameOf(latest.number)} ${latest.isUnread ? "unread" : "captured"}`
             }
             hue="bad"
           />
@@ -397,7 +410,8 @@ export default {
     if (attackers?.length === 1)
       return `${attackers[0]} attacks alone, and that army is wiped out.`;
     if (attackers) return "Both armies attack, and the city falls.";
-    const lost = deciding === null ? ` Captured: ${captures.length}.` : "";
+    const lost =
+      deciding === null ? ` Captured: ${captures.filter(({ isUnread }) => !isUnread).length}.` : "";
     return `It’s night ${night}. Messengers on the road: ${messages.filter(({ fate }) => fate === "flying").length}.${lost}`;
   },
   Picture,

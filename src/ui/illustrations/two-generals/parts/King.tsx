@@ -16,7 +16,7 @@ export function tauntOf({ attackers, captures }: Valley): string | null {
   if (!attackers?.length) return null;
   if (attackers.length > 1)
     return captures.length > 0 ? "Too many runners!" : "Both of you? No fair!";
-  if (captures.length > 1) return "I need more cages!";
+  if (captures.filter(({ isUnread }) => !isUnread).length > 1) return "I need more cages!";
   return TAUNTS[captures[0]?.number ?? 0] ?? null;
 }
 

@@ -19,10 +19,12 @@ interface MessengerProps {
   readonly direction: number;
   readonly isCaptured?: boolean;
   readonly hasArrived?: boolean;
+  /** Whether he's waiting with a note for a general who has crashed. */
+  readonly isUnread?: boolean;
 }
 
 /** Draws a runner with a note, standing on the origin. In the child's story, it's a paper airplane. */
-export function Messenger({ hue, direction, isCaptured, hasArrived }: MessengerProps) {
+export function Messenger({ hue, direction, isCaptured, hasArrived, isUnread }: MessengerProps) {
   const { isForChild } = useEnvironment();
   const outline = { stroke: EDGE, strokeWidth: 2 };
   return (
@@ -37,7 +39,7 @@ export function Messenger({ hue, direction, isCaptured, hasArrived }: MessengerP
         <>
           <path
             d={
-              isCaptured || hasArrived
+              isCaptured || hasArrived || isUnread
                 ? "M-3 0 V-14 M3 0 V-14"
                 : "M-12 -5 L-5 -4 L-1 -14 L8 -9 L7 0"
             }
@@ -58,7 +60,7 @@ export function Messenger({ hue, direction, isCaptured, hasArrived }: MessengerP
             y={-35}
             size={19}
             look={5}
-            mood={isCaptured ? "sad" : hasArrived ? "happy" : "neutral"}
+            mood={isCaptured ? "sad" : hasArrived ? "happy" : isUnread ? "worried" : "neutral"}
           />
           {!isCaptured && <Envelope x={17} y={-22} size={18} hue={hue} />}
         </>
