@@ -34,6 +34,8 @@ const SHARES = [0.3, 0.2, 0.4, 0.5, 0.6, 0.7, 0.8];
 /** A label that is this far above or below a response's arrow doesn't touch it. */
 const CLEARANCE = 17;
 
+const inMs = (span: number): string => `${Math.round(span / 1e3)} ms`;
+
 /** Returns the place along a request that is clearest of the responses. Each line is its heights at the client and the bank. */
 function clearestShare(request: Point, responses: readonly Point[]): number {
   const yAt = ([client, bank]: Point, share: number) => client + share * (bank - client);
@@ -133,11 +135,7 @@ function Picture({
       <Text
         x={left + 30}
         y={TOP + 14}
-        text={
-          isForChild
-            ? "waiting"
-            : `timeout\n${timeout < 1e6 ? `${Math.round(timeout / 1e3)} ms` : `${timeout / 1e6} s`}`
-        }
+        text={isForChild ? "waiting" : `timeout\n${inMs(timeout)}`}
         size={13}
         hue="orange"
       />
@@ -179,10 +177,10 @@ function Picture({
       })}
       {answer?.ended && (
         <Chip
-          x={near - 22}
+          x={near - 19}
           y={yOf(answer.ended)}
           anchor="end"
-          text={answer.answer}
+          text={isForChild ? answer.answer : `${answer.answer}\n${inMs(answer.ended - start)}`}
           hue="green"
           size={13}
         />
@@ -198,7 +196,7 @@ export default {
     [360, 172],
   ],
   describe: ({ facts: { customers, bank, timeout } }) =>
-    `The retry timeout is ${timeout / 1e6} s. Requests sent: ${customers[0]!.attempts.length}. ` +
+    `The retry timeout is ${inMs(timeout)}. Requests sent: ${customers[0]!.attempts.length}. ` +
     `Balances: ${bank.accounts.map(({ owner, coins }) => `${owner} ${coins}`).join(", ")}.`,
   Picture,
 } satisfies Drawing<Street>;

@@ -243,10 +243,9 @@ const pendingIn = ({ customers }: Street): number =>
     .flatMap(({ attempts }) => attempts)
     .filter(({ request, result }) => request.fate !== "lost" && result === null).length;
 
-/** Draws the requests that the bank hasn't handled yet, if there are enough to make a pile. */
+/** Draws the requests that the bank hasn't handled yet. */
 function Pile({ facts, width }: PictureProps<Street>) {
   const count = pendingIn(facts);
-  if (count < PILE) return null;
   return (
     <>
       {Array.from({ length: Math.min(count, 8) }, (_, i) => (
@@ -292,6 +291,8 @@ function Picture(props: PictureProps<Street>) {
   if (deciding !== null && isOffered("Pay it")) return <Desk {...props} />;
   const ground = isChallenge ? GROUND.challenge : GROUND.usual;
   const band = (height - ground) / facts.customers.length;
+  const hasPile =
+    deciding === null && !facts.isLab && facts.customers.length > 1 && pendingIn(facts) >= PILE;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
@@ -303,15 +304,16 @@ function Picture(props: PictureProps<Street>) {
           width={bank}
           height={height - ground + 1}
           isShut={deciding !== null && deciding !== facts.bank.id}
+          hasPile={hasPile}
         />
       </At>
-      {deciding === null && !facts.isLab && facts.customers.length > 1 && (
+      {hasPile && (
         <At x={width - bank / 2 - 5} y={width > 500 ? 96 : 70}>
           <Pile {...props} />
         </At>
       )}
       {width > 500 && pendingIn(facts) < PILE && (
-        <At x={width - bank / 2 - 5} y={116}>
+        <At x={width - bank / 2 - 5} y={108}>
           <Payee facts={facts} />
         </At>
       )}

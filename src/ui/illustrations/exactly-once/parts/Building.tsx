@@ -38,7 +38,7 @@ const movesOf = ({ coins, opening, spent }: Account): number[] =>
   [-spent, coins + spent - opening].filter((amount) => amount !== 0);
 
 /** Draws each balance as a stack of coins. Coins that have left are outlines, and new ones are green. */
-function Stacks({ bank, width, height }: RoomProps) {
+function Stacks({ bank, width, height, hasPile }: RoomProps & { readonly hasPile: boolean }) {
   const column = width / bank.accounts.length;
   const isLarge = width > 180;
   const floor = height - (isLarge ? 48 : 36);
@@ -79,6 +79,7 @@ function Stacks({ bank, width, height }: RoomProps) {
               );
             })}
             {hasLabels &&
+              !hasPile &&
               movesOf(account).map((amount, line) => (
                 <Text
                   key={line}
@@ -254,7 +255,13 @@ export function Building({
   height,
   isShut,
   remark,
-}: RoomProps & { readonly isShut: boolean; readonly remark?: string | undefined }) {
+  hasPile = false,
+}: RoomProps & {
+  readonly isShut: boolean;
+  readonly remark?: string | undefined;
+  /** Whether a pile of requests takes the place of the labels above the coins. */
+  readonly hasPile?: boolean;
+}) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const status = nodeOf(bank.id)?.status ?? "up";
   const [isTall, isLarge] = [height > 250, width > 200];
@@ -317,7 +324,7 @@ export function Building({
         <Mark kind="unknown" x={width / 2} y={height / 2} size={64} />
       ) : (
         <At x={wall} y={roof + 4}>
-          <Stacks {...inside} height={stacks} />
+          <Stacks {...inside} height={stacks} hasPile={hasPile} />
           {ledger > 0 && (
             <At y={stacks + 6}>
               <Ledger {...inside} height={ledger} />

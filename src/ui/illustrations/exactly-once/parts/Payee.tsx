@@ -15,8 +15,8 @@ export function Payee({ facts: { customers, bank, outage } }: { readonly facts: 
   if (!payee || !hasRoom || customers.some(({ id }) => id === payee)) return null;
   return (
     <>
-      <Person id={payee} x={62} size={62} mood="happy" />
-      <Text x={8} y={24} text={payee} size={14} />
+      <Person id={payee} x={62} size={54} mood="happy" />
+      <Text x={8} y={22} text={payee} size={14} />
       <Bubble x={34} y={-10} side="left" text="Ooh, a tip!" size={17} />
     </>
   );
