@@ -7,7 +7,7 @@ import {
   color,
   EDGE,
   Emblem,
-  ExampleTag,
+  Explained,
   Handle,
   Person,
   SCENERY,
@@ -99,7 +99,19 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Write[]>)
         look="solid"
         size={size}
       />
-      <ExampleTag x={8} y={1.6 * size} anchor="start" size={13} />
+      {/* An ExampleTag would disown the waits too, which come from the run. */}
+      <Explained
+        as="Imagined flood: only the messages and the wait are simulated"
+        forChild="Pretend flood: we made the water up"
+      >
+        <Chip
+          x={8}
+          y={1.6 * size}
+          anchor="start"
+          text={isForChild ? "Pretend flood" : "Imagined flood"}
+          size={13}
+        />
+      </Explained>
       <Person
         id="c1"
         x={client}
