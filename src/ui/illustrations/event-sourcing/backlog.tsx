@@ -19,16 +19,21 @@ import { Rates } from "./parts/Rates.tsx";
 /** The most envelopes in a pile, and the shortest time axis, in seconds. */
 const [ROWS, MIN_SPAN] = [14, 36];
 
-/** Checks the toy's recovery time, in seconds, against its goal of about ten. */
+/** Checks the toy's recovery time, in seconds, against Alice's goal of 8 to 12. */
 function Verdict({ took, size }: { readonly took: number; readonly size: number }) {
   const { dialFor, isForChild } = useEnvironment();
   if (isForChild || !dialFor("set speed")) return null;
-  const miss = took > 12 ? "Too slow!" : took < 8 ? "Too pricey!" : null;
+  const miss =
+    took > 12
+      ? "Too slow! I want\n12 s or less."
+      : took < 8
+        ? "Too pricey! Even\n12 s would do."
+        : null;
   return (
     <>
       <Head id="c1" size={4 * size} mood={miss ? "worried" : "happy"} />
       <Chip
-        y={3 * size}
+        y={(miss ? 3.6 : 3) * size}
         text={miss ?? "★ Just right!"}
         hue={miss ? "warning" : "good"}
         look="solid"
@@ -139,7 +144,7 @@ function Picture({ facts, width, height, time }: PictureProps<Backlog>) {
         />
       )}
       {restarted !== null && (took !== null || now > restarted + 13) && (
-        <At x={0.82 * width} y={top + 2.4 * size}>
+        <At x={0.8 * width} y={top + 2.4 * size}>
           <Verdict took={Math.round(took ?? Infinity)} size={size} />
         </At>
       )}

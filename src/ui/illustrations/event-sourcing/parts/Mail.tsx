@@ -281,7 +281,22 @@ export function Board({
       : `log${isWide ? " says" : ":"} ${money(sum)}`;
   const last = letters.at(-1);
   const summary = isWide && verdict !== "right" ? `${verdict}: ${truth}` : truth;
-  const slate = isDown ? "gray" : hue === "bad" ? hue : isForChild ? "green" : "ink";
+  // A projection can agree with the log and still show a debt that the bank should have refused.
+  const isOverdrawn = !isUnseen && verdict === "right" && balance < 0;
+  const status = isOverdrawn
+    ? isForChild
+      ? "too low!"
+      : "overdrawn"
+    : noteShift === undefined
+      ? summary
+      : progress;
+  const slate = isDown
+    ? "gray"
+    : hue === "bad" || isOverdrawn
+      ? "bad"
+      : isForChild
+        ? "green"
+        : "ink";
   return (
     <Clickable
       subject={{ type: "node", id: view }}
@@ -322,6 +337,7 @@ export function Board({
       />
       <Explained
         as={
+          !isOverdrawn &&
           (noteShift !== undefined || verdict === "right") &&
           "Projection’s version: the last event that it applied"
         }
@@ -329,8 +345,8 @@ export function Board({
         <Chip
           x={width / 2}
           y={height - (isWide ? 20 : 17)}
-          text={noteShift === undefined ? summary : progress}
-          hue={noteShift === undefined && !isUnseen ? hue : "gray"}
+          text={status}
+          hue={isOverdrawn ? "bad" : noteShift === undefined && !isUnseen ? hue : "gray"}
           size={13}
         />
       </Explained>
