@@ -20,10 +20,12 @@ import {
   type Traveler,
 } from "../kit/index.ts";
 import { doAllKnow } from "./parts/all-know.ts";
+import { AllKnow } from "./parts/AllKnow.tsx";
 import { Battery } from "./parts/Battery.tsx";
 import { BOOST, Boost } from "./parts/Boost.tsx";
 import { History, TwoPhones } from "./parts/CloseUps.tsx";
 import { FanWithPhone } from "./parts/Fan.tsx";
+import { lossShare } from "./parts/loss.ts";
 import { ORDER, placesOf } from "./parts/places.ts";
 import { describePlaybook, Playbook } from "./parts/Playbook.tsx";
 import { Remark } from "./parts/Remark.tsx";
@@ -60,19 +62,23 @@ interface TraceProps {
   readonly isCramped: boolean;
   /** Whether the label spells out the news, which the learner hasn't seen yet. */
   readonly isFirst: boolean;
+  /** The heights between which a banner would cover a cross. */
+  readonly banner: readonly [top: number, bottom: number] | null;
   readonly from: Point;
   readonly to: Point;
   readonly bend: number;
 }
 
 /** Draws the arrow that a message leaves behind. A lost message gets only partway. */
-function Trace({ call, isNamed, isCramped, isFirst, ...path }: TraceProps) {
+function Trace({ call, isNamed, isCramped, isFirst, banner, ...path }: TraceProps) {
   const { isForChild } = useEnvironment();
   const hue = hueOf(call.city ?? "");
   const named = (text: string | null) => (isNamed && text ? text : undefined);
   switch (call.result) {
     case "lost":
-      return <Arrow {...path} hue="bad" width={2} progress={0.5} isLost isDashed />;
+      return (
+        <Arrow {...path} hue="bad" width={2} progress={lossShare(path, banner)} isLost isDashed />
+      );
     case "asked":
       return (
         <Arrow
@@ -124,25 +130,6 @@ function Trace({ call, isNamed, isCramped, isFirst, ...path }: TraceProps) {
         />
       );
   }
-}
-
-/** Announces that the update has reached every working phone. */
-function AllKnow(props: Props) {
-  const { isForChild } = useEnvironment();
-  const { cx, cy, iy } = placesOf(props);
-  const { fans, view } = props.facts;
-  const working = fans.filter(({ state }) => state !== "down").length;
-  const who = working < fans.length ? "working phones" : "fans";
-  return (
-    <Chip
-      x={cx}
-      y={view === "source" ? cy + 0.55 * iy : cy}
-      text={isForChild ? "The news got through!" : `All ${working} ${who} got the news`}
-      hue="good"
-      look="solid"
-      size={props.width > 500 ? 22 : 13}
-    />
-  );
 }
 
 /** Draws the call that gave one fan its update, with the question that it answers or the update that it replaces. */
@@ -262,6 +249,8 @@ function Messages(props: Props) {
     doAllKnow(facts);
   const drawn = isLossyWin ? calls.filter(({ result }) => result !== "wasted") : calls;
   const font = isWide ? 17 : 13;
+  const countY = facts.overrun ? cy + 3.2 * font : dialFor(BOOST) ? cy - 24 : cy;
+  const bannerY = isLossyWin ? cy : hasCount && !isComplete ? countY : null;
   const peers = facts.fans.length - 1;
   return (
     <g>
@@ -272,6 +261,7 @@ function Messages(props: Props) {
             isNamed={call === named && !isPale(call)}
             isCramped={isFew && !isWide}
             isFirst={facts.view === "start"}
+            banner={bannerY === null ? null : [bannerY - font - 11, bannerY + font + 11]}
             {...path(call.from, call.to)}
           />
         </g>
@@ -308,7 +298,7 @@ function Messages(props: Props) {
       {hasCount && !isComplete && !isLossyWin && (
         <Chip
           x={cx}
-          y={facts.overrun ? cy + 3.2 * font : dialFor(BOOST) ? cy - 24 : cy}
+          y={countY}
           text={`${wasted} of ${calls.length} messages wasted`}
           width={isWide ? 240 : 184}
           size={font}
