@@ -208,13 +208,13 @@ export const parameters: readonly Parameter[] = [
   },
   {
     id: "table",
-    label: "Table",
-    help: "The small table has 16 rows. The large one has nine million, and n2 missed a write to one in every thousand.",
+    label: "Leaf size",
+    help: "How many rows each leaf covers, which also picks the table. The small table has 16 rows. The large one has nine million, and n2 missed a write to one in every thousand.",
     values: [
-      { value: "small", label: "16 rows" },
+      { value: "small", label: "Small table, 16 rows in all" },
       ...["3000", "1000", "100", "30"].map((value) => ({
         value,
-        label: `Large, ${value} rows per leaf`,
+        label: `Large table, ${value} rows per leaf`,
         costly: true as const,
       })),
     ],
