@@ -114,7 +114,8 @@ export function Log({ facts, shelf, partition, width, height }: LogProps) {
       : SLOTS;
   const pitch = (width - left - end) / slots;
   const size = height > 100 && isWide ? 16 : 13;
-  const floor = height - (isBare ? (isWide ? 22 : 16) : height > 100 ? 30 : 4);
+  const floor =
+    height - (isBare ? Math.min(isWide ? 22 : 16, 0.3 * height) : height > 100 ? 30 : 4);
   const tall = Math.min(isCloseUp ? 90 : isWide ? 66 : 48, floor - size - (height > 45 ? 8 : 4));
   const isNumbered = tall > (focus === "group" ? 30 : 40) && !isBare && !isPlain && !isForChild;
   const numberHeight = Math.min(0.81 * tall, tall - 9);
