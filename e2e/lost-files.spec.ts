@@ -64,6 +64,12 @@ const PARTS: readonly Part[] = [
     lesson: "caching",
     shown: (page) => page.locator("#stage [data-illustration]"),
   },
+  // Without its text or its scenario, a lesson has no nodes to show, so those files count as part of its opening.
+  {
+    name: "opening",
+    lesson: "multi-leader",
+    shown: (page) => page.locator("#stage [data-illustration]"),
+  },
   {
     name: "chart",
     lesson: "multi-leader",
