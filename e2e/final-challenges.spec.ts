@@ -105,17 +105,23 @@ test("a shortcut that removes the focused control moves the focus to the main bu
   await expect(reader.button("Edit plan")).toBeFocused();
 });
 
-test("switching to the child's story while a challenge loads doesn't open it", async ({ page }) => {
-  const reader = new Reader(page);
+/** Delays the download of the final challenge's code, and returns a function that lets it finish. */
+async function holdChallengeCode(page: Page): Promise<() => void> {
   const code = Promise.withResolvers<void>();
   await page.route("**/assets/challenge-player-*.js", (route) =>
     code.promise.then(() => route.continue()),
   );
+  return code.resolve;
+}
+
+test("switching to the child's story while a challenge loads doesn't open it", async ({ page }) => {
+  const reader = new Reader(page);
+  const release = await holdChallengeCode(page);
   await page.goto("./#/quorum?scene=end");
   await reader.button("Take the final challenge").click();
   await reader.setLevel("Like I’m five");
   await expect(reader.button("Take the final challenge")).toHaveCount(0);
-  code.resolve();
+  release();
   await page.evaluate(() => window.netsplit.ready);
   await expect(page.getByRole("region", { name: "Your stars" })).toBeVisible();
   await expect(reader.button("Run my plan")).toHaveCount(0);
@@ -123,16 +129,13 @@ test("switching to the child's story while a challenge loads doesn't open it", a
 
 test("a link to a challenge shows no other step's text while it loads", async ({ page }) => {
   const reader = new Reader(page);
-  const code = Promise.withResolvers<void>();
-  await page.route("**/assets/challenge-player-*.js", (route) =>
-    code.promise.then(() => route.continue()),
-  );
+  const release = await holdChallengeCode(page);
   await page.goto("./#/quorum?scene=4.exercise");
   await expect(reader.button("Back to lesson")).toBeVisible();
   await page.evaluate(() => void (location.hash = "#/quorum?scene=final"));
   await expect(reader.text).toHaveText("Loading…");
   await expect(page.locator("main [role=status][aria-busy]")).toBeEmpty();
-  code.resolve();
+  release();
   await expect(reader.button("Run my plan")).toBeVisible();
   await expect(page).toHaveURL(/scene=final$/);
 });
