@@ -16,6 +16,7 @@ import {
   SURFACE,
   tint,
   useEnvironment,
+  zigzag,
   type Drawing,
   type PictureProps,
   type Point,
@@ -95,14 +96,7 @@ function sidesOf(seats: readonly string[], isCut: (from: string, to: string) => 
 
 /** Returns a jagged path between two points. */
 export function crackOf(from: Point, to: Point): string {
-  const length = Math.hypot(to[0] - from[0], to[1] - from[1]);
-  const teeth = 2 * Math.ceil(length / 50);
-  const points = Array.from({ length: teeth }, (_, i) => {
-    const [x, y] = along(from, to, (i + 0.5) / teeth);
-    const swing = i % 2 ? 6 : -6;
-    return from[1] === to[1] ? [x, y + swing] : [x + swing, y];
-  });
-  return `M${[from, ...points, to].join(" ")}`;
+  return `M${zigzag(from, to, 25, from[1] === to[1] ? [0, 10] : [10, 0]).join(" ")}`;
 }
 
 /** Draws a wall in the pool between any two adjacent seats that a partition separates. */
