@@ -30,7 +30,7 @@ interface BoothProps extends Props {
 }
 
 /** In the final challenge, the movie starts this many seconds after Alice looks up her ticket. */
-const DEADLINE = 15;
+export const DEADLINE = 15;
 
 /** Says whether a lone customer's ticket has been found, or else how long she has left. */
 function countdownOf({ customers, sold }: Office, time: number): string {
