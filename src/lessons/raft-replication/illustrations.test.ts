@@ -91,3 +91,11 @@ test("a snapshot replaces the leader's log, and then the follower's", () => {
   expect(basesAt(6.9)).toEqual([7, 0]);
   expect(basesAt(8)).toEqual([7, 7]);
 });
+
+test("the comparison still knows why D was refused after D has caught up", () => {
+  const { refusal, trains } = factsAt("10-restriction", 10, "two-trains");
+  expect(refusal).toEqual({ candidate: "n4", voters: ["n1", "n2"], city: "Oslo" });
+  expect(trains[1]!.log.map(({ text }) => text)).toContain("Oslo");
+  expect(factsAt("10-restriction", 5.2, "two-trains").refusal).toBeNull();
+  expect(factsAt("1-no-restriction", 10, "two-trains").refusal).toBeNull();
+});

@@ -22,6 +22,7 @@ import {
   type TourServer,
 } from "../../protocols/raft/tour.ts";
 import { nameOf } from "../../protocols/raft/view.ts";
+import { withRefusal, type Refusal } from "./refusal.ts";
 
 export interface Train extends TourServer {
   /** The last index that a snapshot has replaced, or 0. */
@@ -61,6 +62,8 @@ export interface Yard extends Tour {
   readonly focus: "entries" | "copies" | "check" | null;
   /** Whether the picture shows what each server has applied. */
   readonly hasCalendars?: boolean;
+  /** The candidate that was refused for lacking a booking, if the picture recalls that. */
+  readonly refusal?: Refusal | null;
 }
 
 /** The most servers that the picture has room for. */
@@ -129,7 +132,11 @@ function yardOf(world: World, tour: Tour, erased: Erased, focus: Yard["focus"]):
 function trainsMetric(
   id: string,
   focus: Yard["focus"],
-  { only, hasCalendars = false }: { only?: readonly NodeId[]; hasCalendars?: boolean } = {},
+  {
+    only,
+    hasCalendars = false,
+    refusal = null,
+  }: { only?: readonly NodeId[] } & Pick<Yard, "hasCalendars" | "refusal"> = {},
 ) {
   return tourMetric(id, (world, tour, erased): Illustration<Yard> | null => {
     if (serversOf(world).length > TRACKS) return null;
@@ -141,6 +148,7 @@ function trainsMetric(
       facts: {
         ...yard,
         hasCalendars,
+        refusal,
         trains: yard.trains.filter((train) => only?.includes(train.id) ?? true),
       },
     };
@@ -187,7 +195,7 @@ export const illustrations = [
   trainsMetric("entries-applied", "entries", { hasCalendars: true }),
   trainsMetric("copies-applied", "copies", { hasCalendars: true }),
   trainsMetric("check", "check"),
-  trainsMetric("two-trains", null, { only: ["n1", "n4"] }),
+  withRefusal((refusal) => trainsMetric("two-trains", null, { only: ["n1", "n4"], refusal })),
   pairMetric("repair", "A leader steps back to where the logs match", "check", ["n1", "n3"]),
   pairMetric("catch-up", "The leader and one follower, up close", null, ["n3", "n5"]),
   overlap,

@@ -2,6 +2,7 @@
 import type { Train, Yard } from "../../../lessons/raft-replication/illustrations.ts";
 import {
   At,
+  Bubble,
   Chip,
   EDGE,
   SCENERY,
@@ -39,6 +40,15 @@ function countedBy({ log }: Train, countsOld: boolean): number[] {
   const isNeeded =
     !countsOld && last && (last.text === "no-op" || (write && write.term < last.term));
   return [write, isNeeded ? last : undefined].flatMap((entry) => entry?.index ?? []);
+}
+
+/** Returns why a candidate lost, once another server leads. The short form fits on one line of a phone. */
+function explainRefusal({ refusal, hub, isElecting }: Yard, isFull: boolean): string | null {
+  if (!refusal || !hub || isElecting) return null;
+  const { candidate, voters, city } = refusal;
+  return isFull
+    ? `${voters.join(" and ")} refused to vote for ${candidate}\nbecause it didn’t have ${city} yet`
+    : `${candidate} lost the vote: it had no ${city} yet`;
 }
 
 function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard>) {
@@ -168,6 +178,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const bookedAt = trains.findIndex(
     ({ id, role }) => role === "leader" && (id === booking?.from || id === booking?.to),
   );
+  const refusal = explainRefusal(facts, isWide);
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -250,6 +261,16 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
           />
         </At>
       ))}
+      {refusal && (
+        <Bubble
+          x={xOf(STAKE)}
+          y={banner + 6}
+          shift={isWide ? 20 : -42}
+          text={refusal}
+          hue="good"
+          size={isWide ? 15 : 13}
+        />
+      )}
       {hasBallots && (
         <At
           x={trunk - (isSplit && ids.indexOf(facts.hub!) >= border ? platform : 0)}
@@ -359,7 +380,7 @@ export default {
         ({ id, role, log, commitIndex }) =>
           `${id} (${role}) has ${log.map(({ text, term }) => `${text} from term ${term}`).join(", ") || "nothing"}, with commit index ${commitIndex}.`,
       )
-      .concat(deciding === null ? describeTour(facts) : [])
+      .concat(deciding === null ? describeTour(facts) : [], explainRefusal(facts, true) ?? [])
       .join(" "),
   Picture,
 } satisfies Drawing<Yard>;
