@@ -306,6 +306,7 @@ export const firstSteps = [
   kitchenOf("first-hash", "Who has which recipe?", { topic: "hash" }),
   kitchenOf("seats", "Where does each server sit?", { name: "consistent-hashing/bend", only: [] }),
   kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
+  kitchenOf("both-cooks", "Who has which recipe?", { hasBob: true }),
 ];
 export const withSpares = [
   kitchenOf("three-spares", "Who should join first?", {

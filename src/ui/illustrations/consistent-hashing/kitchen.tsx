@@ -24,6 +24,7 @@ import { Hats, VIRTUAL } from "./parts/Hats.tsx";
 import { Portrait } from "./parts/Portrait.tsx";
 import { hueIn, moodOf, Plate, Wall } from "./parts/Props.tsx";
 import { Shelf } from "./parts/Shelf.tsx";
+import { heightsFor, MAX_SLOTTED } from "./parts/shelving.ts";
 import { counterDepth, Stations, stationX } from "./parts/Stations.tsx";
 import { polar, span, Table } from "./parts/Table.tsx";
 import { Tray, TRAY_ROW, trayWidth } from "./parts/Tray.tsx";
@@ -56,6 +57,8 @@ const NARROW = {
   ],
   hats: [14, 311],
 } as const;
+/** A phone's close-up of virtual nodes leaves out the clients, so that the table can be larger. */
+const CLOSE_UP = { ...NARROW, center: [143, 165], radius: 102 } as const;
 const COOKS = ["c1", "c2"];
 /** The role-play offers these servers only when it asks where Alice's request goes. */
 const ASKED = ["s1", "s6"];
@@ -147,8 +150,9 @@ function Numbered({ facts, width, height, messages }: Props) {
 }
 
 /** The ring: the round table, the shelves, and everything that travels between them. */
-function Round({ facts, width, messages, deciding }: Props) {
-  const layout = width > 500 ? WIDE : NARROW;
+function Round({ facts, width, height, messages, deciding }: Props) {
+  const isCloseUp = width < 500 && (facts.spotlight !== null || facts.topic === "names");
+  const layout = width > 500 ? WIDE : isCloseUp ? CLOSE_UP : NARROW;
   const { radius, seats, shelves, shelvesEnd, cook, hats } = layout;
   const { actionOn, dialFor, isChallenge, isForChild, you } = useEnvironment();
   const { servers } = facts;
@@ -164,7 +168,23 @@ function Round({ facts, width, messages, deciding }: Props) {
     ({ id, isMember, hasLeft, count }) =>
       (isMember || (hasLeft && hasOneAway) || count > 0) && concerns(id, facts, you),
   );
-  const step = Math.min(stocked.length > 2 ? 76 : 130, (shelvesEnd - 10) / stocked.length);
+  // On a phone, the shelves reach the floor unless a client or the row of hats needs that corner.
+  const isCornerFree =
+    width < 500 &&
+    !isChallenge &&
+    !dialFor(VIRTUAL) &&
+    !facts.hasBob &&
+    !facts.cooks.includes("c2");
+  const top = width > 500 ? 10 : 5;
+  const room = (isCornerFree ? height - 2 : shelvesEnd) - top;
+  const heights =
+    width > 500
+      ? stocked.map(() => Math.min(stocked.length > 2 ? 76 : 130, room / stocked.length))
+      : heightsFor(
+          stocked.map(({ shelf }) => shelf.length),
+          room,
+        );
+  const topOf = (i: number) => heights.slice(0, i).reduce((sum, one) => sum + one, top);
   const seatOf = (id: string) => {
     const own = servers.find((one) => one.id === id)?.seats;
     return own?.length === 1 ? own[0] : undefined;
@@ -176,8 +196,12 @@ function Round({ facts, width, messages, deciding }: Props) {
   /** Returns a server's seat, or its shelf if it has many seats. */
   const placeOf = (id: string): Point => {
     const seat = seatOf(id);
+    const i = Math.max(
+      0,
+      stocked.findIndex((one) => one.id === id),
+    );
     return seat === undefined
-      ? [shelves - 12, 10 + step * (stocked.findIndex((one) => one.id === id) + 0.6)]
+      ? [shelves - 12, topOf(i) + 0.6 * (heights[i] ?? 0)]
       : around(seat, radius);
   };
   const isServer = (id: string) => servers.some((one) => one.id === id);
@@ -217,7 +241,7 @@ function Round({ facts, width, messages, deciding }: Props) {
   const isAliceAway = facts.cooks.join() === "c2" && !facts.hasTally;
   const isAway = (id: string) =>
     id === "c1"
-      ? isAliceAway
+      ? isAliceAway || isCloseUp
       : standIn !== undefined || (!facts.hasBob && !facts.cooks.includes(id));
   const isLowerRight = (id: string) => Math.floor(4 * (seatOf(id) ?? 0)) === 1;
   /** Returns whether a chef sits on the right with no one below, which leaves room for a link on a phone. */
@@ -279,17 +303,18 @@ function Round({ facts, width, messages, deciding }: Props) {
         </At>
       )}
       {(hasBoard ? [] : stocked).map((server, i) => (
-        <At key={server.id} x={shelves} y={10 + i * step}>
+        <At key={server.id} x={shelves} y={topOf(i)}>
           <Shelf
             server={server}
             facts={facts}
             width={width - shelves - 8}
-            height={step}
+            height={heights[i]!}
+            showsSlots={width > 500 || (!isCloseUp && stocked.length <= MAX_SLOTTED)}
             isHidden={isHidden(server.id, facts, deciding)}
           />
           {width > 500 && server.seats.length !== 1 && (
             // A chef with many seats stands beside the shelf instead.
-            <At x={-23} y={step - 28} opacity={server.isMember ? 1 : 0.4}>
+            <At x={-23} y={heights[i]! - 28} opacity={server.isMember ? 1 : 0.4}>
               <Portrait server={server.epoch} size={32} mood={moodOf(server, facts, isChallenge)} />
             </At>
           )}

@@ -154,7 +154,7 @@ export function Hat({
         style={{ fill: isSolid ? color(hue) : tint(hue, 0.45), stroke: EDGE }}
       />
       {letter && !isForChild && (
-        <Text y={-0.64 * size} text={letter} size={Math.max(13, 0.44 * size)} />
+        <Text y={-0.64 * size} text={letter} size={Math.max(size > 26 ? 15 : 13, 0.44 * size)} />
       )}
     </>
   );

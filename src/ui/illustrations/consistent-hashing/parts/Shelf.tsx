@@ -13,18 +13,21 @@ import {
 } from "../../kit/index.ts";
 import { Food } from "./Food.tsx";
 import { CAPACITY, capacityOf, GOAL, isOverloaded } from "./Props.tsx";
+import { gridFor, ROW } from "./shelving.ts";
 
 interface ShelfProps {
   readonly server: Server;
   readonly facts: Kitchen;
   readonly width: number;
   readonly height: number;
+  /** Whether to draw the empty slots. */
+  readonly showsSlots: boolean;
   /** Whether the learner can't know what's on it. */
   readonly isHidden: boolean;
 }
 
 /** Draws what a server has on its disk. Too many keys to draw become a bar, with a line at the limit. */
-export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
+export function Shelf({ server, facts, width, height, showsSlots, isHidden }: ShelfProps) {
   const { isChallenge, isForChild, nodeOf } = useEnvironment();
   const isDown = nodeOf(server.id)?.status === "crashed";
   const hue = isDown ? "gray" : hueOf(server.epoch);
@@ -38,25 +41,35 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
   // Sent copies are counted separately, because their new owner may be counting them too.
   const sent = isWide ? items.filter(({ isSent }) => isSent).length : 0;
   const tally = sent > 0 ? `${server.count - sent} (+${sent} sent)` : server.count;
-  const hasSlots = (isWide || height > 60) && !!facts.keys[0]?.emblem;
+  const hasSlots = showsSlots && !!facts.keys[0]?.emblem;
   const hasLimit = facts.topic === "limit";
   const isFull = hasSlots && !hasLimit && server.count - sent === CAPACITY;
   const isOver = !server.hasLeft && isOverloaded(server, facts, isChallenge);
   // In the final challenge, a cracked shelf sags into the labels below it, and its own arrivals are what matter.
   const isBystander =
     isChallenge && !isOver && facts.servers.some((one) => isOverloaded(one, facts, true));
-  const rows = !isWide && (hasSlots || items.length > 5) ? 2 : 1;
   const board = height - 10;
+  const slots = hasLimit ? GOAL : CAPACITY;
+  const margin = isWide ? 4 : 1;
+  // A narrow shelf stacks its recipes in rows, so that they can be larger.
+  const grid = gridFor(
+    Math.max(hasSlots ? slots : ROW, items.length),
+    width - 2 * margin,
+    board - 21,
+  );
+  const isStacked = !isWide && !!facts.keys[0]?.emblem;
+  const rows =
+    hasSlots && !isGone ? grid.rows : Math.max(1, Math.ceil(items.length / grid.columns));
   // The label stays close to its own shelf, so that it can't be read as a caption for the one above.
-  const labelY = Math.max(10, board - (isWide ? 40 : rows > 1 ? 42 : 33));
-  // A narrow shelf stacks its recipes in two rows, so that a fuller shelf looks fuller.
-  const columns = isWide
-    ? Math.max(CAPACITY, items.length)
-    : Math.max(5, Math.ceil(items.length / 2));
-  const size = Math.min((width - 8) / columns, (board - labelY - 12) / rows);
+  const labelY = isStacked
+    ? board - rows * grid.size - 13
+    : Math.max(10, board - (isWide ? 40 : 33));
+  const columns = isWide ? Math.max(CAPACITY, items.length) : grid.columns;
+  const size = isWide ? Math.min((width - 2 * margin) / columns, board - labelY - 12) : grid.size;
+  const pitch = isWide ? size : (width - 2 * margin) / columns;
   const isCracked = isOver && items.length > 0 && !isHidden;
   const sag = isWide ? 13 : 7;
-  const xOf = (i: number) => 4 + size * ((i % columns) + 0.5);
+  const xOf = (i: number) => margin + pitch * ((i % columns) + 0.5);
   const dropAt = (x: number) => (isCracked ? sag * (1 - Math.abs((2 * x) / width - 1)) : 0);
   const lengthOf = (count: number) => Math.min(width, (width * count) / (0.7 * facts.keys.length));
   return (
@@ -112,12 +125,12 @@ export function Shelf({ server, facts, width, height, isHidden }: ShelfProps) {
       {hasSlots &&
         !isGone &&
         !isCracked &&
-        Array.from({ length: hasLimit ? GOAL : CAPACITY }, (_, i) => (
+        Array.from({ length: slots }, (_, i) => (
           <rect
             key={i}
-            x={5 + size * (i % columns)}
+            x={xOf(i) - pitch / 2 + 1}
             y={board - size * (Math.floor(i / columns) + 1) - 1}
-            width={size - 2}
+            width={pitch - 2}
             height={size - 1}
             rx={size / 6}
             style={{ fill: tint(hue, isWide ? 0.14 : 0.25) }}

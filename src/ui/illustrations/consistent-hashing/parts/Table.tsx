@@ -96,9 +96,11 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       ? placed.filter(({ id }) => id === facts.lookup?.key)
       : placed.filter(({ at }) => isLit(at));
   const isClock = only !== null && !isForChild;
-  const plate = radius / 4.8;
-  const rim = radius / 11;
   const isWide = radius > 120;
+  const plate = radius / (spotlight && !isWide ? 4.1 : 4.8);
+  const rim = radius / 11;
+  // On a phone, the unlettered hats are larger while there are few of them.
+  const hat = Math.max(1.1 * rim, isWide ? 0 : Math.min(19, 480 / points.length));
   const lookup = hidesLookup ? undefined : facts.lookup;
   const asked = keys.find(({ id }) => id === lookup?.key);
   const stop = lookup?.stops.at(-1);
@@ -155,7 +157,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
           .filter(({ at }) => occupied.includes(at))
           .map(({ at, arc: { node } }) => (
             <At key={at} {...placeAt(at, radius + 0.25 * rim)} rotate={360 * at}>
-              <VirtualNode hue={hueIn(facts, node)} size={1.1 * rim} isSolid />
+              <VirtualNode hue={hueIn(facts, node)} size={hat} isSolid />
             </At>
           ))}
       {points.map(({ at, arc: { node, open } }, i) => (
@@ -318,9 +320,9 @@ function SavedSeats({
   radius,
   isWide,
 }: Pick<TableProps, "facts" | "radius"> & { readonly isWide: boolean }) {
-  const { isForChild, isPlanning } = useEnvironment();
+  const { isForChild, isPlanning, isChallenge } = useEnvironment();
   const { spotlight, points, occupied, servers } = facts;
-  const size = (isWide ? 32 : 25) * (spotlight ? 0.88 : 1);
+  const size = (isWide || !isChallenge ? 32 : 25) * (spotlight ? 0.88 : 1);
   const orbit = radius + (isWide ? 34 : 22);
   const lit = points
     .filter(({ at }) => spotlight?.includes(at) && occupied.includes(at))
