@@ -13,10 +13,12 @@ import {
   SCENERY,
   Scenery,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Flight } from "./parts/Flight.tsx";
 import { commandHue, ROLE_HUES } from "./parts/hues.ts";
 import { deliveriesIn, describeLogs } from "./parts/logs.ts";
 import { Belt, CarryOn, Suitcase } from "./parts/Luggage.tsx";
@@ -24,6 +26,12 @@ import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
 
 const PASSENGERS = ["Alice", "Bob"];
+
+/** These are the bottom of the sky and the centers of the servers and their bags, as fractions of the height. */
+const ROWS = {
+  quorums: { sky: 0.355, server: 0.595, bag: 0.775 },
+  rolePlay: { server: 0.52, bag: 0.8 },
+};
 
 /** Returns whether the learner can't see this server's log, because it sent no promise. */
 const isHidden = ({ role }: Desk, deciding: string | null): boolean =>
@@ -40,8 +48,8 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
       : desks.filter((desk) => desk.promised === ballot).map(({ id }) => id);
   const inset = width > 500 ? 10 : 4;
   const bands = [
-    { ids: members.accepted, phase: 2, hue: "orange", top: 0.235, label: 0.3 },
-    { ids: promised, phase: 1, hue: "purple", top: 0.365, label: 0.92 },
+    { ids: members.accepted, phase: 2, hue: "orange", top: 0.37, label: 0.41 },
+    { ids: promised, phase: 1, hue: "purple", top: 0.452, label: 0.94 },
   ] as const;
   return bands.map(({ ids, phase, hue, top, label }) => {
     const columns = desks.flatMap(({ id }, i) => (ids.includes(id) ? [i] : []));
@@ -50,8 +58,9 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
     const middle = starts.length > 0 ? (starts[0]! + ends[0]! + 1) / 2 : 0;
     const needed = quorums[phase - 1]!;
     const isShort = ids.length < needed;
-    // A band of one column is too narrow for both numbers.
-    const count = isShort && ends[0]! > starts[0]! ? `has ${ids.length}, ` : "";
+    // A band of one column is too narrow for the numbers.
+    const detail = isShort ? `: ${ids.length} of ${needed}` : ` needs ${needed}`;
+    const count = ends[0]! > starts[0]! || width > 500 ? detail : "";
     return (
       <g key={phase}>
         {starts.map((start, k) => (
@@ -60,7 +69,7 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
             x={start * span + inset}
             y={top * height}
             width={(ends[k]! - start + 1) * span - 2 * inset}
-            height={0.615 * height}
+            height={0.53 * height}
             rx={14}
             strokeWidth={3}
             strokeDasharray={isShort ? "8 8" : undefined}
@@ -72,9 +81,9 @@ function Bands({ facts: { desks, members, quorums }, width, height }: PicturePro
           <Text
             x={span * middle}
             y={label * height}
-            text={`Phase ${phase}\n${count}needs ${needed}`}
+            text={`Phase ${phase}${count}`}
             hue={hue}
-            size={width > 500 ? 18 : 13}
+            size={width > 500 ? 16 : 13}
           />
         )}
       </g>
@@ -121,57 +130,52 @@ function Survivors({ facts: { desks, quorums }, width, height }: PictureProps<Ai
     <Chip
       key={name}
       x={width * (0.75 - 0.5 * i)}
-      y={0.915 * height}
+      y={0.935 * height}
       text={`${name}\nneeds ${quorums[i]}, has ${running}`}
       hue={running < quorums[i]! ? "bad" : "good"}
       look={running < quorums[i]! ? "open" : "soft"}
-      size={width > 500 ? 18 : 13}
+      size={width > 500 ? 17 : 13}
     />
   ));
 }
 
-/** Names the passenger who is missing from each rival leader's seating chart. */
-function Missing({ facts: { desks }, width, height }: PictureProps<Airport>) {
-  const leaders = desks.filter(({ role }) => role === "leader");
-  return leaders.slice(0, 2).map(({ id, chart }, i) => {
-    const name = PASSENGERS.find((one) => chart.every(({ passenger }) => passenger !== one));
-    return (
-      name && (
-        <Chip
-          key={id}
-          x={(i === 0 ? 0.2 : 0.7) * width}
-          y={(i === 0 ? 0.927 : 0.29) * height}
-          text={`${id}’s chart has\nno seat for ${name}!`}
-          hue="bad"
-          look="solid"
-          size={width > 500 ? 18 : 13}
-        />
-      )
-    );
-  });
-}
-
-/** Names the server in both quorums that told the new leader about the booking. */
+/** Highlights the server in both quorums that told the new leader about the booking. */
 function Witness({ facts: { desks, members }, width, height }: PictureProps<Airport>) {
   const leader = desks.find(({ role }) => role === "leader");
   const id = members.promised.find((one) => members.accepted.includes(one));
-  const rescued = leader?.bags[0];
-  if (!leader || !rescued || !id || members.accepted.includes(leader.id)) return null;
+  if (!leader?.bags[0] || !id || members.accepted.includes(leader.id)) return null;
   const from = desks.findIndex((desk) => desk.id === id);
   const to = desks.indexOf(leader);
-  const pointOf = (i: number) => [((i + 0.5) * width) / desks.length, 0.73 * height] as const;
+  const [span, isWide] = [width / desks.length, width > 500];
+  const inset = isWide ? 10 : 4;
+  const pointOf = (i: number) => [(i + 0.5) * span, ROWS.quorums.bag * height] as const;
   return (
     <>
+      <rect
+        x={from * span + inset}
+        y={0.452 * height}
+        width={span - 2 * inset}
+        height={0.448 * height}
+        rx={14}
+        strokeWidth={4}
+        style={{ fill: tint("good", 0.35), stroke: color("good") }}
+      />
       <Chip
-        x={0.7 * width}
-        y={0.29 * height}
-        text={`${id} is in both quorums,\nso ${rescued.name} keeps the seat`}
+        x={(from + 0.5) * span}
+        y={0.94 * height}
+        text="in both"
         hue="good"
         look="solid"
-        size={width > 500 ? 18 : 13}
+        size={isWide ? 16 : 13}
       />
-      {width > 500 && Math.abs(from - to) === 1 && (
-        <Arrow from={pointOf(from)} to={pointOf(to)} gap={50} width={5} hue="good" />
+      {Math.abs(from - to) === 1 && (
+        <Arrow
+          from={pointOf(from)}
+          to={pointOf(to)}
+          gap={isWide ? 38 : 27}
+          width={isWide ? 6 : 4}
+          hue="good"
+        />
       )}
     </>
   );
@@ -214,6 +218,7 @@ function Picture(picture: PictureProps<Airport>) {
   const { you, isCutEitherWay, actionOn } = useEnvironment();
   const span = width / facts.desks.length;
   const isDisputed = you === null && facts.verdicts[0] === "two values";
+  const hasRivals = facts.desks.filter(({ role }) => role === "leader").length > 1;
   // The count makes way for the quorums' bands once a booking or a takeover starts.
   const isUntested =
     you === null &&
@@ -227,19 +232,24 @@ function Picture(picture: PictureProps<Airport>) {
     ),
     facts.desks,
   ).filter(({ slot }) => slot === 1);
-  const scale = width > 500 ? 1.45 : 1;
+  const scale = width > 500 ? (you === null ? 1.3 : 1.45) : 1;
+  const rows = you === null ? ROWS.quorums : ROWS.rolePlay;
+  const bagSize = you === null ? { width: 54, height: 40 } : { width: 62, height: 46 };
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      {you === null && (
+        <Flight desks={facts.desks} width={width} height={ROWS.quorums.sky * height} />
+      )}
       {you === null && <Bands {...picture} />}
       {deciding !== null && <Reports {...picture} />}
       {isUntested && <Survivors {...picture} />}
-      {isDisputed ? <Missing {...picture} /> : you === null && <Witness {...picture} />}
+      {you === null && !isDisputed && <Witness {...picture} />}
       {copies.map(({ id, name, from, to, progress }) => (
         <At
           key={id}
           x={(from + progress * (to - from) + 0.5) * span}
-          y={0.74 * height}
+          y={rows.bag * height}
           scale={1.8 * scale}
         >
           <CarryOn hue={commandHue(name)} />
@@ -255,25 +265,25 @@ function Picture(picture: PictureProps<Airport>) {
           <At key={id} x={(i + 0.5) * span}>
             {i > 0 && you === null && isCutEitherWay(facts.desks[i - 1]!.id, id) && (
               <path
-                d={`M${-span / 2} ${0.22 * height} V${height - 4}`}
+                d={`M${-span / 2} ${(hasRivals ? 0.02 : 0.37) * height} V${height - 4}`}
                 strokeWidth={5}
                 strokeDasharray="9 10"
                 style={{ stroke: color("bad") }}
               />
             )}
-            <At y={0.52 * height} scale={scale}>
+            <At y={rows.server * height} scale={scale}>
               <Machine id={id} width={54} hue={ROLE_HUES[role]} isLeader={role === "leader"}>
                 <ServerFace state={role} scale={0.85} />
               </Machine>
             </At>
-            <At y={(you === null ? 0.73 : 0.8) * height} scale={scale}>
-              <At x={-32} y={24}>
-                <Belt width={64} applied={0} />
+            <At y={rows.bag * height} scale={scale}>
+              <At x={-1 - bagSize.width / 2} y={1 + bagSize.height / 2}>
+                <Belt width={bagSize.width + 2} applied={0} />
               </At>
               {isHidden(desk, deciding) ? (
                 <Mark kind="unknown" size={32} />
               ) : bag ? (
-                <Suitcase bag={bag} width={62} height={46} hasBallots />
+                <Suitcase bag={bag} {...bagSize} hasBallots={you !== null} />
               ) : (
                 copies.length === 0 && (
                   <Text y={10} text="empty" hue="gray" weight={500} size={13} />
@@ -293,17 +303,10 @@ function Picture(picture: PictureProps<Airport>) {
           </At>
         );
       })}
-      {deciding === null ? (
-        <Terminal
-          width={width}
-          height={width > 500 ? 92 : 58}
-          facts={facts}
-          time={time}
-          isDisputed={isDisputed}
-        />
-      ) : (
-        <Counter {...picture} />
+      {you !== null && deciding === null && (
+        <Terminal width={width} height={width > 500 ? 92 : 58} facts={facts} time={time} />
       )}
+      {deciding !== null && <Counter {...picture} />}
     </g>
   );
 }

@@ -158,7 +158,7 @@ export function Belt({ width, applied }: { readonly width: number; readonly appl
 }
 
 /** Draws a seat that is 40 units high. */
-function Seat({ fill }: { readonly fill: string }) {
+export function Seat({ fill }: { readonly fill: string }) {
   return (
     <g strokeWidth={1.8} style={{ fill, stroke: EDGE }}>
       <rect x={-16} y={-20} width={32} height={36} rx={10} />

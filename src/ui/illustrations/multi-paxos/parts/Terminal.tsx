@@ -67,15 +67,12 @@ interface TerminalProps {
   readonly height: number;
   readonly facts: Airport;
   readonly time: number;
-  /** Whether the servers disagree about who has a seat, which keeps the plane on the ground. */
-  readonly isDisputed?: boolean;
 }
 
 export function Terminal({
   width,
   height,
   time,
-  isDisputed = false,
   facts: { desks, verdicts, isLab },
 }: TerminalProps) {
   const { isForChild, isChallenge, you, nodeOf } = useEnvironment();
@@ -101,7 +98,7 @@ export function Terminal({
     !nodeOf(id)?.waitingSince &&
     nodeOf(id)?.annotation === "stale";
   const aboard = CLIENTS.filter(
-    (id) => !isLab && !isDisputed && !isRobbed(id) && isSeated(id) && nodeOf(id)?.outcomes,
+    (id) => !isLab && !isRobbed(id) && isSeated(id) && nodeOf(id)?.outcomes,
   );
   const inFront = newest?.chart[0]?.passenger === "Bob" ? "c2" : "c1";
   // The front window is seat 12F.
@@ -126,7 +123,6 @@ export function Terminal({
     !nodeOf(id)?.waitingSince &&
     answer?.text.endsWith("Bob") === true;
   const isFlying =
-    !isDisputed &&
     !isRebooking &&
     aboard.includes("c2") &&
     !!answer &&
@@ -140,7 +136,6 @@ export function Terminal({
     !nodeOf(id)?.waitingSince &&
     answer?.text.endsWith("Alice") === true;
   const moodOf = (id: string) => {
-    if (isDisputed) return "worried";
     if (isRobbed(id) || isErased(id)) return "sad";
     const since = nodeOf(id)?.waitingSince?.[0];
     if (since !== undefined) return time - since > LONG_WAIT ? "worried" : "neutral";
