@@ -32,6 +32,8 @@ test.each([
   ["5-errors", 15.1, "sli", "failed", 7],
   ["2-slow", 15.1, "order-times", "durations.mean", 827],
   ["2-slow", 26.1, "sli", "rolledBack", "db"],
+  ["2-slow", 15.1, "sli", "rolledBackAt", null],
+  ["2-slow", 26.1, "sli", "rolledBackAt", 15.2],
 ])("%s at %d s: the bedroom's screen “%s” has the right %s", (run, time, id, path, value) => {
   expect(factsOf(run, time, id)).toHaveProperty(path, value);
 });

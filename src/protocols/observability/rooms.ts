@@ -1,5 +1,13 @@
 /** Collects the facts for the pictures away from the shop: the bedroom, the case board, and the darkroom. */
-import { contextOf, SECOND, type Illustration, type NodeId, type World } from "#sdk";
+import {
+  contextOf,
+  defineChecks,
+  nodeSelectors,
+  SECOND,
+  type Illustration,
+  type NodeId,
+  type World,
+} from "#sdk";
 import { finishedTraces } from "./close-ups.ts";
 import { total, type Collector } from "./collector.ts";
 import { panel } from "./dashboard.ts";
@@ -33,6 +41,8 @@ export interface Bedroom extends Tally {
   readonly durations: Durations | null;
   readonly services: readonly NodeId[];
   readonly rolledBack: NodeId | null;
+  /** When the latest rollback happened, in seconds. */
+  readonly rolledBackAt: number | null;
 }
 
 /** One order's trace, with the log lines that carry its ID. */
@@ -97,19 +107,40 @@ function historyOf(ops: Collector): Bedroom["history"] {
   });
 }
 
+const collectors = nodeSelectors<Collector>("collector");
+
 const bedroom = (id: string, title: string, hasDurations: boolean) =>
-  panel(id, (ops, { settings }): Illustration<Bedroom> => ({
-    type: "illustration",
-    name: "observability/bedroom",
-    title,
-    facts: {
-      ...tallyOf(ops),
-      history: historyOf(ops),
-      durations: hasDurations ? durationsOf(ops) : null,
-      services: SERVICES,
-      rolledBack: SERVICES.find((one) => one === settings.parameters["culprit"]) ?? null,
+  defineChecks().defineMetric<Pick<Bedroom, "rolledBackAt">>({
+    id,
+    current: true,
+    start: () => ({ rolledBackAt: null }),
+    on: {
+      intervention: (state, { time, data: { what } }) =>
+        what.type === "set" && what.parameter === "culprit"
+          ? { rolledBackAt: SERVICES.includes(what.value) ? time / SECOND : null }
+          : state,
     },
-  }));
+    // A figure is redrawn only when its metric's state changes, and any step can change the screen.
+    step: (state) => ({ ...state }),
+    read: () => [],
+    figure({ rolledBackAt }, world): Illustration<Bedroom> | null {
+      const ops = collectors.getContext(collectors.one(world));
+      if (!ops) return null;
+      return {
+        type: "illustration",
+        name: "observability/bedroom",
+        title,
+        facts: {
+          ...tallyOf(ops),
+          history: historyOf(ops),
+          durations: hasDurations ? durationsOf(ops) : null,
+          services: SERVICES,
+          rolledBack: SERVICES.find((one) => one === world.settings.parameters["culprit"]) ?? null,
+          rolledBackAt,
+        },
+      };
+    },
+  });
 
 function ordersOf({ traces, lines }: Collector): Order[] {
   const first = Math.min(

@@ -34,7 +34,7 @@ function Dashboard({
   width,
   height,
 }: Pick<PictureProps<Bedroom>, "facts" | "width" | "height">) {
-  const { orders, bad, history } = facts;
+  const { orders, bad, history, rolledBackAt } = facts;
   const { isForChild } = useEnvironment();
   const [size, top] = width > 450 ? [20, 130] : [13, 88];
   const [left, right, bottom] = [width > 450 ? 56 : 46, width - 14, height - 24];
@@ -85,6 +85,17 @@ function Dashboard({
         hue="bad"
       />
       <Text x={right} y={bottom + 12} anchor="end" text="time →" size={13} hue="gray" />
+      {rolledBackAt !== null && (
+        <At x={xOf(rolledBackAt)} y={top}>
+          <path d={`M0 0 V${bottom - top}`} strokeWidth={3} style={{ stroke: color("good") }} />
+          <Chip
+            text={isForChild ? "Old recipe" : "Rollback"}
+            hue="good"
+            look="solid"
+            size={width > 450 ? 17 : 13}
+          />
+        </At>
+      )}
       <polyline
         points={history.map(({ second, good }) => `${xOf(second)},${yOf(good)}`).join(" ")}
         strokeWidth={4}
@@ -257,7 +268,7 @@ function Picture({ facts, width, height }: PictureProps<Bedroom>) {
               y={-0.5 * chat.step}
               text={
                 rolledBack
-                  ? `${rolledBack}: rolled back`
+                  ? `${rolledBack}:${isWide ? " " : "\n"}rolled back`
                   : isWide
                     ? "Not me! Not me! Not me!"
                     : "Not me!"

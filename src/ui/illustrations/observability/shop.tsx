@@ -19,9 +19,10 @@ import {
 import { Floor } from "./parts/Floor.tsx";
 import { Hat } from "./parts/Hat.tsx";
 import { Incoming } from "./parts/Incoming.tsx";
-import { Budget, Counts, Logs } from "./parts/Metrics.tsx";
+import { Budget, Errors, Logs } from "./parts/Metrics.tsx";
 import { Notes } from "./parts/Notes.tsx";
 import { Paper } from "./parts/Paper.tsx";
+import { Piles } from "./parts/Piles.tsx";
 import { Roads } from "./parts/Roads.tsx";
 import { Sampled } from "./parts/Sampled.tsx";
 import { Sampler } from "./parts/Sampler.tsx";
@@ -91,7 +92,12 @@ function Board({
           ))}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
         {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
-        {evidence.type === "counts" && <Counts {...sheet} evidence={evidence} />}
+        {evidence.type === "counts" &&
+          (evidence.counter === "calls" ? (
+            <Piles {...sheet} evidence={evidence} />
+          ) : (
+            <Errors {...sheet} evidence={evidence} />
+          ))}
         {evidence.type === "logs" && !isPlanning && <Logs {...sheet} evidence={evidence} />}
       </At>
       {rate !== undefined && (
@@ -197,6 +203,7 @@ function Picture(props: PictureProps<Shop>) {
   // A chart needs the whole stage, and so does the first trace. Neither accuses a service.
   const isChart =
     evidence.type === "sampled" ||
+    (evidence.type === "counts" && evidence.counter === "calls") ||
     (evidence.type === "timelines" && !facts.isLab && evidence.timelines[0]?.kind === "good") ||
     evidence.type === "budget";
   const [floor, office] = isWide ? [isChart ? 0 : 232, 112] : [isChart ? 34 : 160, 0];

@@ -3,7 +3,6 @@ import type { Tally } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
   Chip,
-  color,
   Emblem,
   Explained,
   Head,
@@ -18,8 +17,6 @@ import { Paper, type SheetProps } from "./Paper.tsx";
 import { lookOf } from "./workers.ts";
 
 const MAX_PARCELS = 24;
-/** A full bar stands for at least this count, so that a single error looks small. */
-const MIN_SCALE = 5;
 const [DAYS, COLUMNS] = [30, 10];
 
 /** Draws the error budget as a calendar with a coin for each day, and burns the coins that one day would cost. */
@@ -149,20 +146,14 @@ export function Budget({ evidence, width, height }: SheetProps<"budget">) {
   );
 }
 
-/** Compares one counter across the services, and marks the highest. */
-export function Counts({
-  evidence: { counter, counts },
-  services,
-  width,
-  height,
-}: SheetProps<"counts">) {
-  const most = Math.max(MIN_SCALE, ...counts);
+/** Draws a cross for each error that a service has reported. */
+export function Errors({ evidence: { counts }, services, width, height }: SheetProps<"counts">) {
   const step = (height - 16) / services.length;
-  const lengthOf = (i: number) => ((width - 200) * counts[i]!) / most;
+  const pitch = Math.min(0.9 * step, (width - 200) / Math.max(1, ...counts));
   return (
     <>
       <Paper width={width} height={height} />
-      {counter === "errors" && counts.every((count) => count === 0) && (
+      {counts.every((count) => count === 0) && (
         <At x={0.72 * width} y={0.42 * height}>
           <Mark kind="check" size={0.4 * height} />
           <Text y={0.32 * height} text="Nothing reported" hue="good" size={17} />
@@ -172,20 +163,13 @@ export function Counts({
         <At key={id} y={10 + step * (i + 0.5)}>
           <Emblem name={emblem} x={18} size={20} />
           <Text x={33} anchor="start" text={id} />
-          <rect
-            x={110}
-            y={-0.33 * step}
-            width={lengthOf(i)}
-            height={0.66 * step}
-            rx={3}
-            style={{
-              fill: color(counter === "errors" ? "bad" : counts[i] === most ? "indigo" : "blue"),
-            }}
-          />
+          {Array.from({ length: counts[i]! }, (_, k) => (
+            <Mark key={k} kind="cross" x={110 + (k + 0.5) * pitch} size={0.82 * step} />
+          ))}
           <Text
-            x={116 + lengthOf(i)}
+            x={116 + counts[i]! * pitch}
             anchor="start"
-            text={`${counts[i]} ${counts[i] === 1 ? counter.replace(/s$/, "") : counter}`}
+            text={`${counts[i]} ${counts[i] === 1 ? "error" : "errors"}`}
           />
         </At>
       ))}
