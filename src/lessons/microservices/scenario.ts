@@ -10,6 +10,7 @@ import {
 } from "#sdk";
 import { bus } from "../../protocols/microservices/bus.ts";
 import {
+  jam,
   littlesLaw,
   monolith,
   paymentLine,
@@ -108,6 +109,7 @@ export const scenario = lesson({
     outcomes,
     goodput,
     store,
+    jam,
     availability,
     downtime,
     littlesLaw,

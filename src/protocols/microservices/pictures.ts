@@ -197,6 +197,11 @@ function drawStore(
 
 export const store = following("store", (visits, world) => drawStore(visits, world));
 
+export const jam = following("jam", (visits, world) => ({
+  ...drawStore(visits, world),
+  name: "microservices/jam",
+}));
+
 export const scoredStore = following("store-score", (visits, world) =>
   drawStore(visits, world, { isScored: true }),
 );

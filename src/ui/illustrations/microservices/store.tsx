@@ -46,11 +46,14 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const exit: Point = [shop.x + shop.width, portOf("pay")[1] + 16];
   /** Returns where a thread's cord leaves the Shop. */
   const outletOf = (i: number): Point => [exit[0], seatOf(i)[1] + 0.6 * size + 4 * (i % 2)];
+  // A busy phone picture has one cord for each service, and no timers.
+  const isBundled = !isWide && !isQuiet(facts);
+  const callersOf = (id: string) => threads.filter((thread) => thread?.service === id).length;
   const free = threads.filter((thread) => !thread).length;
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const halted = { up: null, paused: "Paused", crashed: "Down" }[nodeOf("shop")?.status ?? "up"];
   const isSevered = (id: string) => isCutEitherWay("shop", id);
-  const pages = threads.filter((thread) => thread?.service === "recs").length;
+  const pages = callersOf("recs");
   const isUpset = ["failed", "unknown"].includes(facts.recent.at(-1)?.result ?? "");
   const lateCharges = !isLab && !deciding && free === threads.length ? facts.lateCharges : 0;
   const isOnHold =
@@ -132,8 +135,22 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={isWide ? 15 : 13}
         />
       </At>
+      {isBundled &&
+        stalls.map(
+          ({ id }) =>
+            callersOf(id) > 0 && (
+              <path
+                key={id}
+                d={`M${exit.join(" ")} ${cordTo(exit, portOf(id))}`}
+                strokeWidth={1.2 + Math.min(8, callersOf(id))}
+                strokeLinecap="butt"
+                strokeDasharray={isSevered(id) ? "3 8" : undefined}
+                style={{ fill: "none", stroke: color(hueAt(id)) }}
+              />
+            ),
+        )}
       {threads.map((thread, i) => {
-        if (!thread) return null;
+        if (!thread || isBundled) return null;
         const [x, y] = [seatOf(i)[0], seatOf(i)[1] + 0.5 * size];
         const outlet = outletOf(i);
         const route = `M${x} ${y} V${outlet[1]} H${outlet[0]} ${cordTo(outlet, portOf(thread.service))}`;
@@ -158,7 +175,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             look={i}
             size={size}
             time={time}
-            timeout={timeout}
+            timeout={isBundled ? null : timeout}
             hasBulkhead={bulkhead !== null}
             idleMood={isUpset ? "worried" : "happy"}
           />
@@ -169,7 +186,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           <Stall
             stall={one}
             lateCharges={one.id === "pay" ? lateCharges : 0}
-            callers={threads.filter((thread) => thread?.service === one.id).length}
+            callers={callersOf(one.id)}
             {...stall}
             isHidden={deciding !== null}
             isBusy={!isQuiet(facts)}
@@ -184,7 +201,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         const isCall = message.from === "shop";
         const service = isCall ? message.to : message.from;
         const seat = threads.findIndex((thread) => thread?.message === message.id);
-        const [x, y] = placeOnCord(message, seat < 0 ? exit : outletOf(seat), portOf(service), 0.2);
+        const [x, y] = placeOnCord(
+          message,
+          seat < 0 || isBundled ? exit : outletOf(seat),
+          portOf(service),
+          0.2,
+        );
         return (
           <At key={message.id} x={x} y={y}>
             {hasLabel ? (

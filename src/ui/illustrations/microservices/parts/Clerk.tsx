@@ -45,7 +45,8 @@ interface ClerkProps {
   readonly look: number;
   readonly size: number;
   readonly time: number;
-  readonly timeout: number;
+  /** A clerk without a timeout has no timer. */
+  readonly timeout: number | null;
   readonly hasBulkhead: boolean;
   /** A free clerk has this mood. */
   readonly idleMood?: Mood;
@@ -104,7 +105,7 @@ export function Clerk({
           </Explained>
         </At>
       )}
-      {thread && (
+      {thread && timeout !== null && (
         <Explained as="Timeout: the time left until the thread stops waiting">
           <Timer
             x={0.48 * size}

@@ -43,7 +43,11 @@ export function Stall({ stall, callers, lateCharges, width, height, isHidden, is
   const [y, step] = [0.68 * height, width / 8];
   // The calls that reach a paused service haven't joined its queue yet.
   const length = isHidden ? 0 : Math.max(stall.length, status === "paused" ? callers : 0);
-  const line = Array.from({ length: Math.min(length, isRoomy ? 8 : 4) }, (_, i) => abandoned[i]);
+  const isRoutine = isBusy && !notice && length <= 4 && !abandoned.includes(true);
+  const line = Array.from(
+    { length: Math.min(length, isRoomy ? 8 : isRoutine ? 0 : 4) },
+    (_, i) => abandoned[i],
+  );
   // The envelopes of a long queue overlap.
   const span = step * Math.min(line.length, isRoomy ? 5 : 4);
   const pitch = (span - step) / Math.max(1, line.length - 1);
