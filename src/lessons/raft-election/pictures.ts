@@ -62,16 +62,18 @@ interface Outage {
 
 export interface Hall extends Cluster {
   /** What the picture shows in front of the servers. */
-  readonly front: "ballots" | "majorities" | "logs" | "tour" | "poll";
+  readonly front: "ballots" | "majorities" | "logs" | "tour" | "tally" | "poll";
   /** The candidates whose links an exercise offers. */
   readonly rivals?: readonly NodeId[];
   /** The servers that sit closest to Alice. */
   readonly first?: readonly NodeId[];
+  /** The only booking that the picture shows, if it follows one. */
+  readonly followed?: string;
   /** The term that each message in flight carries, by its ID. */
   readonly terms: Readonly<Record<number, number>>;
   /** The IDs of the replies in flight that bring a leader news of an unconfirmed booking. */
   readonly acknowledgments: readonly number[];
-  /** The last city that was confirmed to Alice. Only the tour has it. */
+  /** The last city that was confirmed to Alice. Only the tour and the tally have it. */
   readonly booked: string | null;
   /** The last city that was overwritten in each server's log, if the scene points that out. */
   readonly erased?: Erased;
@@ -150,6 +152,7 @@ const TITLES: Readonly<Record<Hall["front"], string>> = {
   majorities: "Two majorities of five",
   logs: "What’s in each log?",
   tour: "Where is everyone going?",
+  tally: "Who has a copy?",
   poll: "Is an election worth starting?",
 };
 
@@ -157,7 +160,7 @@ const hallOf = (
   world: World,
   front: Hall["front"],
   booked: string | null = null,
-  focus: Pick<Hall, "rivals" | "first" | "erased" | "deposed" | "outage"> = {},
+  focus: Pick<Hall, "rivals" | "first" | "followed" | "erased" | "deposed" | "outage"> = {},
 ): Illustration<Hall> => ({
   type: "illustration",
   name: "raft-election/hall",
@@ -211,6 +214,9 @@ const outage: VisualMetric<Outage> = {
 /** Scene 5 seats C and D on Alice's side of the wall, and they stay there after it's gone. */
 const SPLIT = { first: ["n3", "n4"] };
 
+/** Scene 5 is about whether this booking gets confirmed. */
+const LIMA = { followed: "Lima" };
+
 const tourOf = (id: string) =>
   defineChecks().defineMetric<string | null>({
     id,
@@ -247,8 +253,14 @@ export const pictures = [
   outage,
   tourOf("tour"),
   tourMetric("split-tour", (world, tour, erased) =>
-    hallOf(world, "tour", tour.show, { ...SPLIT, erased, deposed: deposedIn(world, tour, erased) }),
+    hallOf(world, "tally", tour.show, {
+      ...SPLIT,
+      ...LIMA,
+      erased,
+      deposed: deposedIn(world, tour, erased),
+    }),
   ),
+  figureMetric("tally", (world) => hallOf(world, "tally", null, LIMA)),
   figureMetric("race", (world) => raceOf(clusterIn(world))),
   raceToScale,
   clusterMetric("states", "raft-election/states", "Raft’s three states"),

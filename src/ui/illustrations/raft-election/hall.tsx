@@ -5,252 +5,27 @@ import {
   Bubble,
   Chip,
   Clickable,
-  color,
-  Crown,
-  Explained,
-  Handle,
-  hueOf,
-  Machine,
-  Mark,
   Person,
   SCENERY,
   Scenery,
   Speech,
-  Text,
-  Timer,
-  tint,
   useEnvironment,
   type Drawing,
-  type Hue,
   type PictureProps,
 } from "../kit/index.ts";
-import { withOneRoundTrip } from "./parts/bookings.ts";
-import { hueOfCampaign } from "./parts/campaign.ts";
+import { aboutBooking, withOneRoundTrip } from "./parts/bookings.ts";
 import { Ballots, isGearAstray, Logs, Majorities, runnersIn, Tour } from "./parts/Front.tsx";
-import { cityOf, layOut, roleOf, type Layout } from "./parts/layout.ts";
-import { Copies } from "./parts/Copies.tsx";
+import { cityOf, layOut, roleOf } from "./parts/layout.ts";
 import { Duplicates } from "./parts/Duplicates.tsx";
-import { Eyes } from "./parts/Eyes.tsx";
-import { watchedBy } from "./parts/gaze.ts";
 import { Mail } from "./parts/Mail.tsx";
 import { Poll } from "./parts/Poll.tsx";
 import { alarmOn, remarkOn, type Remark } from "./parts/remark.ts";
+import { Seat } from "./parts/Seat.tsx";
+import { Tally } from "./parts/Tally.tsx";
 
 const ALICE = { type: "node", id: "c1" } as const;
 /** How long Alice waits before she looks worried, in simulated µs. */
 const LONG_WAIT = 700_000;
-
-/** A timer with less than this fraction left is about to expire. */
-const NEARLY_OUT = 0.15;
-
-const ROLE_HUES: Readonly<Record<string, Hue>> = {
-  leader: "orange",
-  down: "gray",
-};
-
-interface SeatProps {
-  readonly server: Server;
-  readonly layout: Layout;
-  /** How much of the server the learner may see. A message tells only its sender's term and role. */
-  readonly sight: "all" | "term" | "none";
-  /** The fraction of the longest timeout that is left on its timer. */
-  readonly left: number | null;
-  /** The server's election timeout while the learner plans the final challenge, in simulated µs. */
-  readonly timeout: number | null;
-  /** Whether another server has a higher term. */
-  readonly isBehind: boolean;
-  /** Whether the server displays its latest booking. */
-  readonly hasCity: boolean;
-  /** Whether the server displays its vote. */
-  readonly hasVote: boolean;
-  /** Whether a leader displays its count of a booking's copies. */
-  readonly hasCopies: boolean;
-  /** Whether the server's role is written below it. */
-  readonly hasRole: boolean;
-  /** The last city that was overwritten in its log. */
-  readonly erased: string | undefined;
-  /** Whether it's one of two leaders in the same term. */
-  readonly isRival: boolean;
-  /** Whether it has just lost its crown to a higher term. */
-  readonly isDeposed: boolean;
-}
-
-/** Draws an election timer as a stopwatch with a bar that drains. */
-function Countdown({ left, width, isWide }: { left: number; width: number; isWide: boolean }) {
-  const [size, share] = [isWide ? 22 : 14, Math.max(0, Math.min(1, left))];
-  const hue = share < NEARLY_OUT ? "warning" : "blue";
-  const bar = { x: size + 4 - width / 2, y: -size / 4, height: size / 2, rx: 3 };
-  const length = width - size - 4;
-  return (
-    <>
-      <Timer left={share} x={(size - width) / 2} size={size} hue={hue} />
-      <rect {...bar} width={length} style={{ fill: tint("gray", 0.25) }} />
-      <rect {...bar} width={share * length} style={{ fill: color(hue) }} />
-    </>
-  );
-}
-
-function Seat({
-  server,
-  layout,
-  sight,
-  left,
-  timeout,
-  isBehind,
-  hasCity,
-  hasVote,
-  hasCopies,
-  hasRole,
-  erased,
-  isRival,
-  isDeposed,
-}: SeatProps) {
-  const { isForChild, you, isCut, nodeOf } = useEnvironment();
-  const { id, role, term, vote } = server;
-  const { xOf, top, tall, body, isWide, arc, seated } = layout;
-  const size = isWide ? 16 : 13;
-  const hue = isRival ? "bad" : role === "candidate" ? hueOfCampaign(id) : ROLE_HUES[role];
-  const city = cityOf(server);
-  const lines = 1 + Number(hasVote) + Number(hasCity) + Number(arc > 0);
-  // A vote gets a plate if there's room for one.
-  const Vote = vote !== null && !isBehind && arc > 0 && lines < 4 ? Chip : Text;
-  const isSure = server.log.every(
-    (entry) => entry.city === null || entry.index <= server.commitIndex,
-  );
-  const yOf = (line: number): number => ((line - (lines - 1) / 2) * (tall - 28)) / lines;
-  const end = body / 2 - (isWide ? 9 : 5);
-  const length = 2 * end - (isWide ? 26 : 18);
-  const isDeaf = seated.every(
-    (other) => other === server || (isCut(other.id, id) && !isCut(id, other.id)),
-  );
-  const status = isDeaf
-    ? "can’t hear"
-    : nodeOf(id)?.status === "paused"
-      ? "frozen"
-      : isDeposed
-        ? isWide && !isForChild
-          ? "stepped down"
-          : "no crown"
-        : roleOf(server);
-  // The mark stays until the booking is back in its log. On a phone, it replaces the server's role.
-  const isErased =
-    erased !== undefined && role === "follower" && server.log.every((one) => one.city !== erased);
-  return (
-    <At x={xOf(id)} y={top + tall / 2}>
-      <Machine
-        id={id}
-        isInRow
-        width={body}
-        height={tall}
-        isLeader={role === "leader" && sight !== "none"}
-        hue={sight === "none" ? "gray" : hue}
-        {...(sight === "none" && { isDown: false })}
-      >
-        {sight === "none" ? (
-          <Mark kind="unknown" size={28} />
-        ) : (
-          <Explained
-            as={isBehind && role !== "down" && "Gray term: another server is in a higher term"}
-          >
-            <Chip
-              y={yOf(0)}
-              text={isForChild && !isWide ? `no. ${term}` : `term ${term}`}
-              hue={isBehind ? "gray" : "ink"}
-              look={isBehind ? "soft" : "solid"}
-              size={arc === 0 ? 13 : isWide && !isForChild && lines === 2 ? 24 : size}
-            />
-          </Explained>
-        )}
-        {sight === "all" && (
-          <>
-            {hasVote && (
-              <Vote
-                y={yOf(1)}
-                text={vote === null ? "no vote" : isForChild && !isWide ? vote : `voted ${vote}`}
-                hue={vote === null || isBehind ? "gray" : hueOfCampaign(vote)}
-                size={size}
-              />
-            )}
-            {hasCity && city !== null && (
-              <Explained
-                as={
-                  !isSure &&
-                  role !== "down" &&
-                  "Dashed city: stored, but this server doesn’t know if it’s confirmed"
-                }
-              >
-                <Chip
-                  x={isErased && isWide ? 26 : 0}
-                  y={yOf(lines - 2) - 1}
-                  text={city}
-                  hue={hueOf(city)}
-                  look={isSure || role === "down" ? "soft" : "open"}
-                  size={isWide ? (isErased ? 14 : hasVote ? 15 : 20) : 13}
-                />
-              </Explained>
-            )}
-            {you === id && <Text y={yOf(lines - 1) - 4} text={status} hue={hue} size={size} />}
-            {hasCopies && server.copies !== undefined && (
-              <At y={yOf(lines - 1)}>
-                <Copies count={server.copies} layout={layout} />
-              </At>
-            )}
-            {left !== null && (
-              <At y={yOf(lines - 1)}>
-                <Explained
-                  as="Election timer: how much longer this server will wait for a leader"
-                  forChild="Timer: how much longer this friend will wait for a captain"
-                >
-                  <Countdown left={left} width={2 * end} isWide={isWide} />
-                </Explained>
-                <Handle
-                  setting={`drift ${id}`}
-                  at={(rate) => [end - length + length / rate, 0]}
-                  isBare
-                />
-              </At>
-            )}
-          </>
-        )}
-      </Machine>
-      {sight !== "none" && !isForChild && (
-        <Eyes
-          y={12 - tall / 2}
-          isWide={isWide}
-          gaze={sight === "all" ? Math.sign(xOf(watchedBy(server, seated)) - xOf(id)) : 0}
-          mood={
-            role === "down" ? "asleep" : isDeposed || (left ?? 1) < NEARLY_OUT ? "worried" : "calm"
-          }
-        />
-      )}
-      {sight === "all" && isDeposed && (
-        <At x={body / 2 - (isWide ? 4 : 8)} y={-tall / 2 - 9} rotate={30}>
-          <Crown size={isWide ? 34 : 22} isGray />
-        </At>
-      )}
-      {sight === "all" && isErased && (
-        <Chip
-          x={isWide ? -29 : 0}
-          y={isWide ? yOf(lines - 2) + 11 : tall / 2 + 13}
-          text={erased}
-          hue="gray"
-          look="gone"
-          size={isWide ? 14 : 13}
-        />
-      )}
-      {sight !== "none" && hasRole && you !== id && (isWide || !isErased) && (
-        <Text
-          y={tall / 2 + (isWide ? 15 : 13)}
-          text={
-            timeout === null ? status : `${isWide ? "waits " : ""}${(timeout / 1e6).toFixed(1)} s`
-          }
-          hue={isDeaf ? "bad" : isDeposed ? "orange" : hue}
-          size={size}
-        />
-      )}
-    </At>
-  );
-}
 
 /** Returns a server whose vote is in two ballot boxes of one term. */
 function doubleVoter(servers: readonly Server[]): string | undefined {
@@ -263,7 +38,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const reachable = facts.servers.filter(({ id }) => !isCut("c1", id));
   const layout = layOut(facts, width, height, isCut, isForChild);
   const { seated, floor, isWide, arc, xOf } = layout;
-  const { front, outage } = facts;
+  const { front, outage, first, followed } = facts;
+  // The pictures of a partition leave out whatever isn't about its crowns or its one booking.
+  const isSparse = first !== undefined || followed !== undefined;
+  const isSplitVote = first !== undefined && front === "ballots";
   // final-challenge.md turns off the randomness that can double a timeout.
   const longest = facts.longest / (isChallenge ? 2 : 1);
   const isHeard = (id: string): boolean =>
@@ -277,12 +55,19 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const known = seated.filter(({ id, role }) =>
     isLab
       ? role === "leader" || role === "candidate" || leaders === 0
-      : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
+      : isSplitVote
+        ? !first.includes(id)
+        : sightOf(id) === "all" || (front === "logs" && sightOf(id) === "term"),
   );
   const props = { facts, layout, known, isDeciding: deciding !== null };
-  const Front = { ballots: Ballots, majorities: Ballots, logs: Logs, tour: Tour, poll: null }[
-    front
-  ];
+  const Front = {
+    ballots: Ballots,
+    majorities: Ballots,
+    logs: Logs,
+    tour: Tour,
+    tally: Tally,
+    poll: null,
+  }[front];
   const cheat = front === "ballots" ? doubleVoter(known) : undefined;
   // A candidate's own box is in front of it, so its label goes between the boxes.
   const runners = runnersIn(known).map(({ id }) => id);
@@ -292,10 +77,11 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   // A lesson's ballot boxes aren't about bookings, and its logs already show them.
   const hasCity =
     arc > 0 &&
-    (isLab || front === "tour" || front === "poll") &&
+    (isLab || front === "tour" || front === "tally" || front === "poll") &&
     seated.some((one) => cityOf(one) !== null);
   // Votes would distract from bookings and logs, unless the learner is the voter.
-  const hasVote = isLab || (!hasCity && (front !== "logs" || you !== null));
+  const hasVote = isLab || (!hasCity && !isSparse && (front !== "logs" || you !== null));
+  const hasTimers = first === undefined || isSplitVote;
   const person = isWide ? 72 : 46;
   const waitingSince = nodeOf("c1")?.waitingSince?.[0];
   const isAstray = isGearAstray(facts);
@@ -308,7 +94,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     isChallenge && reachable.some(({ role, term }) => role === "leader" && term > 1);
   const alarm = alarmOn(seated);
   const getRemark = (): Remark | null => {
-    if (isLab || deciding !== null) return null;
+    if (isLab || deciding !== null || isSplitVote) return null;
     if (alarm && leaders === 0) return alarm;
     if (isOutage)
       return { text: isForChild ? "No one answers!" : "I can’t book!", mood: "sad", hue: "bad" };
@@ -338,10 +124,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           width={width}
           height={height - floor}
           rx={12}
-          fill={front === "logs" ? SCENERY.paper : SCENERY.wood}
+          fill={front === "logs" || front === "tally" ? SCENERY.paper : SCENERY.wood}
         />
       )}
-      {hasMail && isWide && deciding === null && (leaders !== 1 || hasWinner) && (
+      {hasMail && isWide && deciding === null && hasTimers && (leaders !== 1 || hasWinner) && (
         <Chip
           x={width / 2}
           y={19}
@@ -364,9 +150,10 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           terms={facts.terms}
           rivals={facts.rivals}
           // A split tour needs no mail.
-          messages={isAstray ? [] : mail}
+          messages={isAstray ? [] : aboutBooking(mail, facts, isCut)}
           deciding={deciding}
           isLab={isLab}
+          isKeyKept={hasTimers}
         />
       )}
       {seated.map((server) => (
@@ -379,6 +166,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           hasVote={hasVote}
           hasCopies={hasCity && front === "tour" && !isLab && you === null}
           hasRole={hasMail}
+          hasTimer={hasTimers}
+          isSparse={isSparse}
+          followed={followed}
           erased={facts.erased?.[server.id]}
           isDeposed={deciding === null && facts.deposed === server.id}
           isRival={
@@ -395,7 +185,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           }
           // A role-play's timers are fired by its script, so their lengths mean nothing.
           left={
-            server.due === null || you !== null || !hasMail ? null : (server.due - time) / longest
+            server.due === null || you !== null || !hasMail || !hasTimers
+              ? null
+              : (server.due - time) / longest
           }
         />
       ))}
@@ -451,7 +243,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           {remark && (isWide || !facts.rivals) ? (
             <Bubble {...bubble} text={remark.text} hue={remark.hue} />
           ) : (
-            deciding === null && <Speech id="c1" {...bubble} />
+            deciding === null && !isSplitVote && <Speech id="c1" {...bubble} />
           )}
         </At>
       )}

@@ -143,9 +143,11 @@ interface MailProps {
   readonly rivals: readonly string[] | undefined;
   readonly deciding: string | null;
   readonly isLab: boolean;
+  /** Whether the key stays between two rounds of heartbeats. */
+  readonly isKeyKept: boolean;
 }
 
-export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailProps) {
+export function Mail({ layout, messages, terms, rivals, deciding, isLab, isKeyKept }: MailProps) {
   const { isCut, isCutEitherWay, actionOn, nodeOf, you, isForChild } = useEnvironment();
   const { seated, isWide, width, seatOf, enclosure } = layout;
   const ids = seated.map(({ id }) => id);
@@ -283,7 +285,7 @@ export function Mail({ layout, messages, terms, rivals, deciding, isLab }: MailP
     (isLab ? messages : shown).some((one) => one.fate !== "lost" && kindOf(one) === kind),
   );
   // The key stays between two rounds of heartbeats, because it would blink otherwise.
-  if (isScene && kinds.length === 0 && seated.some(({ role }) => role === "leader"))
+  if (isScene && isKeyKept && kinds.length === 0 && seated.some(({ role }) => role === "leader"))
     kinds.push(
       ...KINDS.filter(
         (kind) => kind.name === "heartbeat" && messages.some((one) => kindOf(one) === kind),

@@ -25,3 +25,16 @@ export function withOneRoundTrip(
       );
   });
 }
+
+/** Leaves out the messages that would distract from the booking that a split hall follows. */
+export function aboutBooking(
+  messages: readonly Traveler[],
+  { first, followed, booked }: Hall,
+  isCut: IsCut,
+): readonly Traveler[] {
+  if (!first || followed === undefined) return messages;
+  if (booked === followed) return [];
+  return messages.filter(
+    ({ from, to, fate }) => !isCut("c1", from) && (fate === "flying" || isCut(from, to)),
+  );
+}
