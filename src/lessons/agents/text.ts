@@ -56,6 +56,7 @@ export const childNames = {
   "A task’s life cycle": "How’s the cake?",
   terminal: "all done",
   "Each diner stands for 2% of the menus": "Who got a yummy cake?",
+  "Each diner stands for about 10% of the menus": "Who got a yummy cake?",
   "Formal or casual?": "Chocolate or lemon?",
   "Casual!": "Chocolate!",
   "award, ID": "order",

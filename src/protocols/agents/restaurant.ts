@@ -248,6 +248,16 @@ const diners = {
   }),
 };
 
+const table = {
+  ...diners,
+  id: "table",
+  figure: (count: Tally | null, world: World): Illustration<Diners> => ({
+    ...diners.figure(count, world),
+    name: "agents/table",
+    title: "Each diner stands for about 10% of the menus",
+  }),
+};
+
 export interface Lengths {
   /** Each dish, and the chance that it and all the earlier ones are right. */
   readonly steps: readonly { readonly emblem: string; readonly chance: number }[];
@@ -301,5 +311,6 @@ export const pictures = [
   restaurantOf("race", "Which ending gets recorded first?", "race"),
   restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),
   diners,
+  table,
   lengths,
 ];

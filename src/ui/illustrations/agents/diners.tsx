@@ -6,18 +6,15 @@ import {
   EDGE,
   Emblem,
   Explained,
-  Handle,
   Head,
   Mark,
   SCENERY,
   Scenery,
   Text,
   tint,
-  useEnvironment,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { percentagesOf } from "./parts/percentages.ts";
 
 const SEATS = 50;
 const OUTCOMES = [
@@ -48,7 +45,6 @@ const [MAX_DISHES, MENU] = [50, 36];
 
 /** Draws the menu as a scroll that is centered on y = 0 and unrolls by one dish for each step. */
 function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width: number }) {
-  const hasTrack = useEnvironment().dialFor("set steps") !== null;
   const left = width > 500 ? 92 : 70;
   const pitch = (width - left - 44) / MAX_DISHES;
   const dishes = menu.slice(0, MAX_DISHES);
@@ -61,13 +57,6 @@ function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width
         anchor="end"
         size={width > 500 ? 16 : 13}
       />
-      {hasTrack && (
-        <path
-          d={`M${left} 0 H${endOf(MAX_DISHES) + 10}`}
-          strokeWidth={3}
-          style={{ stroke: SCENERY.wood }}
-        />
-      )}
       <rect
         x={left}
         y={-16}
@@ -85,24 +74,20 @@ function Scroll({ menu, width }: { readonly menu: Diners["menu"]; readonly width
           size={Math.min(17, 2.2 * pitch)}
         />
       ))}
-      <Handle setting="set steps" isBare at={(steps) => [endOf(steps) + 10, 0]} />
     </>
   );
 }
 
 function Picture({ facts, width, height }: PictureProps<Diners>) {
-  const { isForChild } = useEnvironment();
   const total = facts.right + facts.wrong + facts.failed;
   const [happy, served] = [facts.right, facts.right + facts.wrong].map((count) =>
     Math.round((SEATS * count) / (total || 1)),
   ) as [number, number];
-  const columns = height > 250 ? 10 : 17;
+  const columns = 10;
   const rows = Math.ceil(SEATS / columns);
   const [step, row] = [(width - 20) / columns, (height - 42 - MENU) / rows];
-  // On a phone, or with two rooms together, there's no space for the diners to hold menus.
-  const hasMenus = height > 250 && width > 500;
-  // Two rooms show percentages, like the chips above them. A child’s “out of 100” doesn’t fit on a phone.
-  const unit = isForChild && width <= 500 ? "" : "%";
+  // On a phone, there's no space for the diners to hold menus.
+  const hasMenus = width > 500;
   const size = (hasMenus ? 0.6 : 0.72) * Math.min(step, row);
   return (
     <>
@@ -112,7 +97,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
           key={name}
           x={(width * (i + 0.5)) / 3}
           y={19}
-          text={`${height > 250 ? facts[name] : `${percentagesOf(facts)[name]}${unit}`} ${name}`}
+          text={`${facts[name]} ${name}`}
           hue={hue}
           look={facts[name] > 0 ? "solid" : "open"}
           size={width > 500 ? 17 : 14}
@@ -134,7 +119,7 @@ function Picture({ facts, width, height }: PictureProps<Diners>) {
               rx={6}
               style={{ fill: tint(hue, hasMenus ? 0.3 : 0.5) }}
             />
-            <Explained as={!hasMenus && height > 250 && meaning}>
+            <Explained as={!hasMenus && meaning}>
               <Head
                 look={3 * i + Math.floor(i / columns)}
                 mood={mood}
@@ -174,8 +159,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
   describe: ({ facts }) =>
     `${facts.right} right, ${facts.wrong} wrong, and ${facts.failed} failed.`,
