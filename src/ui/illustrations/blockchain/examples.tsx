@@ -3,7 +3,6 @@ import type { Example } from "../../../protocols/nakamoto/close-ups.ts";
 import {
   At,
   Bubble,
-  EDGE,
   Emblem,
   ExampleTag,
   Machine,
@@ -14,14 +13,13 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Earnings } from "./parts/Earnings.tsx";
-import { Cube } from "./parts/Props.tsx";
+import { Selfish } from "./parts/Selfish.tsx";
 
 const DESCRIPTIONS = {
   stake:
     "A locks up five of ten coins, so it wins half of the blocks. Mallory locks up none and wins none.",
   selfish:
-    "Mallory hides two blocks. When A finds a rival, she publishes both, and A’s reward is lost. With 40% of the hash power, this earns her 48% of the rewards.",
+    "Mallory hides two blocks. When A finds a rival, she publishes both, and A’s reward is lost.",
 };
 const DEPOSITS = [
   ["A", 5, "blue"],
@@ -44,7 +42,6 @@ function Street({ width, height }: Area) {
 function Stake({ width, height }: Area) {
   return (
     <>
-      <Street width={width} height={height} />
       {DEPOSITS.map(([name, coins, hue], i) => (
         <At
           key={name}
@@ -73,88 +70,11 @@ function Stake({ width, height }: Area) {
   );
 }
 
-function Fork({ isPublished }: { readonly isPublished: boolean }) {
-  return (
-    <>
-      <path d="M0 -26 L-54 0 L0 26 H54" strokeWidth={2.5} style={{ fill: "none", stroke: EDGE }} />
-      <At x={-54}>
-        <Cube size={34} hue="gray" text="1" />
-      </At>
-      <At y={-26}>
-        <Cube size={34} hue="blue" text="2" state={isPublished ? "gone" : undefined} />
-      </At>
-      {!isPublished && <Emblem name="coin" x={20} y={-13} size={22} />}
-      {[2, 3].map((height, i) => (
-        <At key={height} x={54 * i} y={26}>
-          <Cube
-            size={34}
-            hue={isPublished ? "bad" : "lime"}
-            text={String(height)}
-            state={isPublished ? undefined : "open"}
-          />
-          {isPublished && <Emblem name="coin" x={20} y={13} size={22} />}
-        </At>
-      ))}
-    </>
-  );
-}
-
-function Selfish({ width, height }: Area) {
-  const comic = 0.63 * height;
-  return (
-    <>
-      <Comic width={width} height={comic} />
-      <At y={comic + 6}>
-        <Earnings width={width} height={height - comic - 6} />
-      </At>
-    </>
-  );
-}
-
-/** Draws the street twice: before and after Mallory publishes her blocks. */
-function Comic({ width, height }: Area) {
-  const panel = width / 2 - 3;
-  const [scale, size] = width > 500 ? [1.3, 16] : [1, 13];
-  const [left, right] = [0.24 * panel, 0.74 * panel];
-  return [false, true].map((isPublished, i) => (
-    <At key={i} x={i * (panel + 6)}>
-      <Street width={panel} height={height} />
-      <At x={panel / 2} y={54 * scale} scale={0.9 * scale}>
-        <Fork isPublished={isPublished} />
-      </At>
-      <At x={left} y={height - 30 * scale} scale={scale}>
-        <Machine id="A" width={48} height={50} hue="blue">
-          <Emblem name="pick" size={22} />
-        </Machine>
-      </At>
-      <Bubble
-        x={left}
-        y={height - 57 * scale}
-        text={isPublished ? "Hey, my\nreward!" : "I found\nblock 2!"}
-        hue={isPublished ? "bad" : undefined}
-        size={size}
-      />
-      <Person
-        id="mallory"
-        x={right}
-        y={height - 31 * scale}
-        size={54 * scale}
-        mood={isPublished ? "happy" : "neutral"}
-      />
-      <Bubble
-        x={right}
-        y={height - 57 * scale}
-        text={isPublished ? "Ha! Mine’s\nlonger." : "Shh. I’m\nhiding two."}
-        size={size}
-      />
-    </At>
-  ));
-}
-
 function Picture({ facts, width, height }: PictureProps<Example>) {
   const Topic = facts.topic === "stake" ? Stake : Selfish;
   return (
     <g>
+      <Street width={width} height={height} />
       <Topic width={width} height={height} />
       <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
     </g>
