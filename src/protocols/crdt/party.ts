@@ -234,7 +234,7 @@ function partyOf(
   id: string,
   ids: readonly NodeId[],
   links: readonly string[],
-  { hasRace = false, hidesTags = false } = {},
+  { hasRace = false, hidesTags = false, name = "crdt/party" } = {},
 ) {
   return defineMetric<Mail>({
     id,
@@ -325,7 +325,7 @@ function partyOf(
       }));
       return {
         type: "illustration",
-        name: "crdt/party",
+        name,
         title: TITLES[replicas[0]!.copy.type],
         facts: {
           replicas,
@@ -372,6 +372,16 @@ const busyParty = figureMetric("busy-party", (world): Illustration<BusyParty> | 
     facts: { replicas },
   };
 });
+
+/** The first two replicas' carts. */
+export type Carts = readonly Copy[];
+
+const graveyard = figureMetric("graveyard", (world): Illustration<Carts> => ({
+  type: "illustration",
+  name: "crdt/graveyard",
+  title: "What does a cart have to store?",
+  facts: PAIR.map((id) => copyOf(world, payloadsAt(world, id))),
+}));
 
 export interface Inbox {
   readonly sender: Copy;
@@ -482,9 +492,11 @@ export const illustrations = [
   partyOf("race", PAIR, [], { hasRace: true }),
   partyOf("a-into-b", PAIR, ["n1>n2"]),
   partyOf("relay", TRIO, ["n1>n2", "n2>n3"]),
-  partyOf("a-into-c", TRIO, ["n1>n3"]),
+  partyOf("a-into-c", TRIO, ["n1>n3"], { name: "crdt/repeat" }),
   partyOf("trio", TRIO, ["n2>n1", "n3>n1"]),
+  partyOf("typing", PAIR, ["n2>n1", "n1>n2"], { name: "crdt/typing" }),
   busyParty,
+  graveyard,
   inbox,
   paths,
   mergeable,

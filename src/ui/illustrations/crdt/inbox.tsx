@@ -3,15 +3,20 @@ import type { Inbox } from "../../../protocols/crdt/party.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Envelope,
   Mark,
+  Person,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Contents } from "./parts/Contents.tsx";
-import { Board, HEADING } from "./parts/Props.tsx";
+import { Board, HEADING, Room } from "./parts/Props.tsx";
+
+const OVERCOUNTED = ["But I only\ntapped once!", "We’re going\nviral!"];
+const COUNTED = ["One tap,\none like.", "Old news.\nStill 1."];
 
 function Picture({
   facts: { sender, receiver, arrived },
@@ -19,8 +24,11 @@ function Picture({
   height,
   messages,
 }: PictureProps<Inbox>) {
-  const board = { width: width > 500 ? 200 : 116, height: height - 24 };
-  const [start, end] = [board.width + 12, width - board.width - 12];
+  const isWide = width > 500;
+  const board = { width: isWide ? 156 : 116, height: height - 24 };
+  const margin = isWide ? 116 : 8;
+  const [start, end] = [margin + board.width + 4, width - margin - board.width - 4];
+  const isOvercounted = Number(receiver.value) > Number(sender.value);
   const rowOf = (i: number) => (0.36 + 0.38 * i) * height;
   const flying = messages
     .filter(
@@ -31,8 +39,22 @@ function Picture({
     .slice(0, 2 - arrived.length);
   return (
     <>
+      <Room width={width} height={height} floor={0.86 * height} />
+      {isWide &&
+        ["c1", "c2"].map((id, i) => (
+          <At key={id} x={i === 0 ? 60 : width - 60} y={height - 50}>
+            <Person id={id} size={80} mood={isOvercounted && i === 0 ? "worried" : "happy"} />
+            {arrived.length === 2 && (
+              <Bubble y={-44} text={(isOvercounted ? OVERCOUNTED : COUNTED)[i]!} size={14} />
+            )}
+          </At>
+        ))}
       {[sender, receiver].map((copy, i) => (
-        <At key={i} x={i === 0 ? board.width / 2 + 8 : width - board.width / 2 - 8} y={12}>
+        <At
+          key={i}
+          x={i === 0 ? margin + board.width / 2 : width - margin - board.width / 2}
+          y={12}
+        >
           <Board id={`n${i + 1}`} {...board}>
             <Contents
               copy={copy}
@@ -62,7 +84,7 @@ function Picture({
       {arrived.length === 2 && (
         <Mark
           kind={sender.value === receiver.value ? "check" : "cross"}
-          x={width - 18}
+          x={width - margin - 10}
           y={18}
           size={30}
         />

@@ -23,7 +23,7 @@ import {
 import { Agreement } from "./parts/Agreement.tsx";
 import { Busy } from "./parts/Busy.tsx";
 import { Buyers } from "./parts/Buyers.tsx";
-import { Contents, hueOfReplica, isSame } from "./parts/Contents.tsx";
+import { Contents, hueOfReplica, isSame, newsIn } from "./parts/Contents.tsx";
 import { Kept, Lost } from "./parts/Fate.tsx";
 import type { Flight } from "./parts/Flying.tsx";
 import { Gaps } from "./parts/Gaps.tsx";
@@ -34,32 +34,7 @@ import { Race } from "./parts/Race.tsx";
 import { isGarbled, remarkOf, type Remark } from "./parts/remarks.ts";
 import { Requests } from "./parts/Requests.tsx";
 import { describeSyncs, Sync, SYNCS } from "./parts/Sync.tsx";
-
-const RULES: Readonly<Record<Copy["type"], string>> = {
-  "g-counter": "Keep the larger number in each entry",
-  "pn-counter": "Merge entry by entry",
-  "lww-register": "Keep the higher timestamp",
-  "or-set": "Keep every add\nand every tombstone",
-  rga: "Keep every letter after\nthe one it followed",
-};
-
-/** Works out a merge of two counters or two titles. Other types get only their rule. */
-function workOf(before: Copy, sent: Copy, after: Copy, ids: readonly string[]): string {
-  const rule = RULES[sent.type];
-  if (sent.type === "g-counter") {
-    const lines = ids.map((id) => {
-      const [a, b, result] = [before, sent, after].map(
-        ({ items }) => items.find(({ by }) => by === id)?.count ?? 0,
-      );
-      return `${id}: larger of ${a} and ${b} is ${result}`;
-    });
-    return lines.join("\n");
-  }
-  const [winner] = after.items;
-  if (sent.type !== "lww-register" || !winner) return rule;
-  const loser = [...before.items, ...sent.items].find((one) => !isSame(one, winner));
-  return loser ? `(${winner.count}, ${winner.by}) beats (${loser.count}, ${loser.by})` : rule;
-}
+import { RULES, workOf } from "./parts/work.ts";
 
 /** Places the first two boards at the sides, a third on the floor between them, and the open letter in the middle. */
 function layoutOf(width: number, height: number, count: number, isRace: boolean) {
@@ -205,9 +180,10 @@ function Exchange({
     replicas.some(
       ({ id, copy }) => opened && id === opened.message.from && !isEqual(copy, opened.sent),
     );
-  const news = merge
-    ? merge[1].items.filter((item) => !merge[0].items.some((one) => isSame(one, item)))
-    : [];
+  // A return trip's letter is put away, but the board still shows what it changed.
+  const delivered = isReturnTrip ? latest : opened;
+  const news =
+    delivered?.message.fate === "arrived" && delivered.merge ? newsIn(...delivered.merge) : [];
   const isOversold = replicas.some(({ copy }) => copy.value.startsWith("−"));
   const ownCopy = replicas.find(({ id }) => id === deciding)?.copy;
   // Only a merged copy knows every sale, but a learner who is cut off still sees their own buyers.
@@ -300,7 +276,7 @@ function Exchange({
               <Contents
                 copy={copy}
                 {...inside}
-                news={id === opened?.message.to ? news : []}
+                news={id === delivered?.message.to ? news : []}
                 isLoss={
                   copy.type === "or-set"
                     ? !keepsTombstones && unwanted !== null && id === opened?.message.to

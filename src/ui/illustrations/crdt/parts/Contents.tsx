@@ -15,62 +15,8 @@ import {
   useEnvironment,
   type Hue,
 } from "../../kit/index.ts";
+import { emblemOf, emblemOfStock, Meaning, Theme } from "./Emblems.tsx";
 import { Flying, type Flight } from "./Flying.tsx";
-
-const EMBLEMS: Readonly<Record<string, string>> = {
-  milk: "glass-of-milk",
-  tea: "hot-beverage",
-  egg: "egg",
-  jam: "strawberry",
-  Picnic: "sandwich",
-  Gala: "trophy",
-  baked: "birthday-cake",
-  sold: "coin",
-  cat: "cat-face",
-  cats: "cat-face",
-  chat: "speech-balloon",
-  chats: "speech-balloon",
-  cart: "shopping-cart",
-  chart: "bar-chart",
-  cheat: "game-die",
-};
-const emblemOf = (name: string) => EMBLEMS[name] ?? "party-popper";
-
-/** Returns the emblem of a cake that was baked or sold. In the child's story, cakes are given away. */
-const emblemOfStock = (name: string, isForChild: boolean) =>
-  isForChild && name === "sold" ? "wrapped-gift" : emblemOf(name);
-
-/** Draws the picture for a party's title. Disco has no emblem, so it gets a mirror ball. */
-export function Theme({
-  title,
-  y,
-  size,
-}: {
-  readonly title: string;
-  readonly y: number;
-  readonly size: number;
-}) {
-  if (title !== "Disco") return <Emblem name={emblemOf(title)} y={y} size={size} />;
-  return (
-    <At y={y} scale={size / 40}>
-      <g style={{ stroke: EDGE, fill: tint("blue", 0.35) }}>
-        <circle r={16} />
-        <ellipse rx={9} ry={16} style={{ fill: tint("cyan", 0.2) }} />
-        <path d="M0 -21 V16 M-14 -8 h28 M-16 0 h32 M-14 8 h28" />
-        {["15 -19", "-16 3"].map((top) => (
-          <path
-            key={top}
-            d={`M${top} q1 6 6 7 q-5 1 -6 7 q-1 -6 -6 -7 q5 -1 6 -7`}
-            style={{ fill: SCENERY.sun }}
-          />
-        ))}
-      </g>
-    </At>
-  );
-}
-
-/** Returns the emblem of a word, unless the word is nonsense. */
-export const emblemOfWord = (word: string): string | undefined => EMBLEMS[word];
 
 /** Returns the color of everything that a replica wrote. */
 export const hueOfReplica = (id: string): Hue =>
@@ -78,6 +24,14 @@ export const hueOfReplica = (id: string): Hue =>
 
 export const isSame = (a: Item, b: Item) =>
   a.text === b.text && a.by === b.by && a.count === b.count && a.isGone === b.isGone;
+
+/** Returns the items of the second copy that the first doesn't have. */
+export const newsIn = (known: Copy, other: Copy) =>
+  other.items.filter((item) => !known.items.some((one) => isSame(one, item)));
+
+/** Returns the index of the letter that this one was typed after, or −1. Letters that follow the same one are sorted newest first, so it's the nearest older letter. */
+export const parentOf = (items: readonly Item[], i: number) =>
+  items.slice(0, i).findLastIndex(({ count }) => count < items[i]!.count);
 
 interface ContentsProps {
   readonly copy: Copy;
@@ -93,7 +47,7 @@ interface ContentsProps {
   readonly flight?: Flight | undefined;
 }
 
-function Glow({
+export function Glow({
   item,
   news = [],
   isLoss,
@@ -321,26 +275,13 @@ function Word({ copy: { items, value }, width, height, news, flight }: ContentsP
   const xOf = (i: number) => (i - (items.length - 1) / 2) * pitch;
   const [y, tile] = [0.64 * height, Math.min(pitch - 3, 36)];
   const isStacked = pitch <= 30;
-  const emblem = emblemOfWord(value);
-  const isPlural = emblem !== undefined && value.endsWith("s");
   return (
     <>
-      {(isPlural ? [-1, 1] : [0]).map((side) => (
-        <At key={side} x={0.17 * side * height} y={0.17 * height}>
-          <Emblem name={emblem ?? "red-question-mark"} size={0.3 * height} />
-          {emblem === "speech-balloon" && (
-            <Text
-              y={-0.015 * height}
-              text="Hi!"
-              size={Math.max(13, 0.09 * height)}
-              fill={color("blue")}
-            />
-          )}
-        </At>
-      ))}
+      <At y={0.17 * height}>
+        <Meaning word={value} size={0.3 * height} />
+      </At>
       {items.map((item, i) => {
-        // Letters that follow the same one are sorted newest first, so that one is the nearest older letter.
-        const parent = items.slice(0, i).findLastIndex(({ count }) => count < item.count);
+        const parent = parentOf(items, i);
         const hue = hueOfReplica(item.by);
         const plate = (
           <rect

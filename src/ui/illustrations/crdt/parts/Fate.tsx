@@ -1,7 +1,7 @@
 /** What a merge did with a client's update. Each origin is level with the client, who is `size` tall. */
 import type { Item } from "../../../../protocols/crdt/party.ts";
 import { Chip, Emblem, Mark } from "../../kit/index.ts";
-import { emblemOfWord, Theme } from "./Contents.tsx";
+import { emblemOfWord, Theme } from "./Emblems.tsx";
 
 interface FateProps {
   readonly size: number;

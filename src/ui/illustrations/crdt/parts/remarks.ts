@@ -1,7 +1,8 @@
 /** What Alice and Bob say when a merge surprises them. */
 import type { Replica } from "../../../../protocols/crdt/party.ts";
 import type { Mood } from "../../kit/index.ts";
-import { emblemOfWord, isSame } from "./Contents.tsx";
+import { isSame } from "./Contents.tsx";
+import { emblemOfWord } from "./Emblems.tsx";
 
 export interface Remark {
   readonly text: string;
@@ -58,7 +59,7 @@ export function remarkOf(
       : { text: "We’re going\nviral!", mood: "happy" };
   if (copy.value === "chats")
     return replicas.every((one) => one.copy.value === copy.value)
-      ? { text: isAlice ? "But I meant\ncats." : "One chat\nwas plenty.", mood: "neutral" }
+      ? worried(isAlice ? "But I meant\ncats." : "One chat\nwas plenty.")
       : { text: "Both letters\nmade it!", mood: "happy" };
   if (isGarbled(replicas))
     return worried(isAlice ? `What’s a\n“${copy.value}”?` : "At least\nwe agree.");
