@@ -8,7 +8,7 @@ import {
   type NodeState,
   type World,
 } from "#sdk";
-import type { AcceptorDisk } from "./acceptor-state.ts";
+import type { AcceptorConfig, AcceptorDisk } from "./acceptor-state.ts";
 import type { Ballot, Proposal } from "./messages.ts";
 import { binding, type Vote } from "./proposer-state.ts";
 import { acceptors, learners, proposers } from "./selectors.ts";
@@ -67,6 +67,8 @@ export interface Factory {
   readonly batch: Batch | null;
   /** What the proposer on the left printed on the batch's labels, or null if she didn't print them. */
   readonly printed: string | null;
+  /** How long a disk write takes, in simulated µs. */
+  readonly write: number;
   readonly hasBallots: boolean;
   /** Whether the state of a crashed acceptor is hidden. */
   readonly hasSecrets: boolean;
@@ -182,6 +184,7 @@ function factoryIn(records: Records, world: World): Factory {
       .toSorted(),
     batch,
     printed: batch.label,
+    write: (all[0]!.spec.config as AcceptorConfig).write,
     hasBallots: world.settings.parameters["ballots"] !== "hidden",
     hasSecrets: false,
     isLab: false,

@@ -187,7 +187,7 @@ function Picture(props: PictureProps<Factory>) {
           <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.sand} />
           {isPlanning && (
             <At y={floor}>
-              <Starts width={width} height={height - floor} />
+              <Starts write={facts.write} width={width} height={height - floor} />
             </At>
           )}
           {deciding === null && !isPlanning && (
@@ -354,7 +354,7 @@ export default {
   ],
   describe: ({ facts, deciding, plan }) =>
     plan
-      ? "A timeline shows when each proposer starts. Each prepare phase and each accept phase takes 0.4 seconds. If Bob goes first, Alice is rejected and retries after 0.2 seconds."
+      ? "A timeline shows when each proposer starts. Each phase takes 0.2 seconds plus a disk write. If Bob goes first, Alice is rejected and retries after 0.2 seconds."
       : facts.acceptors
           .filter(
             ({ id, isDown }) =>

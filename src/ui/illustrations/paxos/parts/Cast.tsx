@@ -113,10 +113,10 @@ export function Station({
           {accepted && isWide && (
             <Fruit value={accepted.value} x={left + 5 + fruit / 2} size={fruit} />
           )}
-          {!accepted && isWide && (
+          {!accepted && (
             <Text
               x={left + slate / 2}
-              text={isTall && !isForChild ? "nothing\naccepted" : "empty"}
+              text={isWide && isTall && !isForChild ? "nothing\naccepted" : "empty"}
               size={13}
               weight={500}
             />

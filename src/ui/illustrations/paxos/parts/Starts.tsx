@@ -10,17 +10,18 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { PHASE, ROUND_TRIP, scheduleOf, STARTS } from "./schedule.ts";
+import { ROUND_TRIP, scheduleOf, STARTS } from "./schedule.ts";
 
-/** These are the axis's start and length, in simulated µs. */
-const [START, LENGTH] = [1_000_000, 1_900_000];
+const [START, LATEST] = [STARTS[0]!, STARTS.at(-1)!];
 const BAR = 26;
 
-export function Starts({ width, height }: Record<"width" | "height", number>) {
+export function Starts({ width, height, write }: Record<"width" | "height" | "write", number>) {
   const { dialFor, plan } = useEnvironment();
   const isWide = width > 500;
   const [left, size] = isWide ? [84, 16] : [66, 13];
-  const scale = (width - left - 8) / LENGTH;
+  const span = ROUND_TRIP + write;
+  // The axis has room for the latest start, a rejection, and both phases.
+  const scale = (width - left - 8) / (LATEST - START + ROUND_TRIP + 2 * span);
   const xOf = (time: number) => left + (time - START) * scale;
   const bar = (time: number, length: number, fill: string) => (
     <rect
@@ -32,7 +33,7 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
       style={{ fill }}
     />
   );
-  return scheduleOf(plan ?? []).map(({ id, start, prepare, ballot, fruit }, i) => (
+  return scheduleOf(plan ?? [], span).map(({ id, start, prepare, ballot, fruit }, i) => (
     <At key={id} y={height * (0.27 + 0.46 * i)}>
       <Text x={8} anchor="start" text={id} size={size} />
       {dialFor(`start ${id}`) && (
@@ -47,7 +48,7 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
         <>
           {bar(start, ROUND_TRIP, tint("bad", 0.3))}
           {isWide ? (
-            <Text x={xOf(start + ROUND_TRIP / 2)} text="too low" size={14} />
+            <Text x={xOf(start + ROUND_TRIP / 2)} text="too low" size={13} />
           ) : (
             <Mark kind="cross" x={xOf(start + ROUND_TRIP / 2)} size={20} />
           )}
@@ -55,9 +56,9 @@ export function Starts({ width, height }: Record<"width" | "height", number>) {
       )}
       {["prepare", "accept"].map((phase, k) => (
         <g key={phase}>
-          {bar(prepare + k * PHASE, PHASE, shade(k === 0 ? "orange" : hueOf(fruit)))}
+          {bar(prepare + k * span, span, shade(k === 0 ? "orange" : hueOf(fruit)))}
           <Text
-            x={xOf(prepare + (k + 0.5) * PHASE)}
+            x={xOf(prepare + (k + 0.5) * span)}
             text={isWide ? `${phase} ${ballot}` : phase}
             fill={SURFACE}
             size={size}

@@ -28,9 +28,7 @@ const wrapped = (label: string) =>
 
 /** Spells out what a promise reports, in the words of an acceptor's slate. */
 const spelledOut = (label: string) =>
-  label
-    .replace(/, has (\d+): (\w+)/, "\n$2, ballot $1")
-    .replace(/^promise \d+$/, "$&\nhas nothing");
+  label.replace(/, has (\d+): (\w+)/, "\n$2, ballot $1").replace(/^promise \d+$/, "$&\nno value");
 
 /** Keeps only the first word of a lost message's label, which would otherwise touch the acceptor. */
 const shortened = (one: Traveler): Traveler =>
