@@ -1,7 +1,7 @@
 /** Tests the facts that the pictures show at the decisive moments of the lesson's runs. */
 import { expect, test } from "vitest";
 import type { Illustration } from "#sdk";
-import type { Grid, Towers, Track } from "../../protocols/leader-election/pictures.ts";
+import type { Grid, SlowLink, Towers, Track } from "../../protocols/leader-election/pictures.ts";
 import { figureOf, play } from "../testing/play.ts";
 import { scenario } from "./scenario.ts";
 
@@ -25,6 +25,22 @@ test("a node’s setback is an OK with no announcement, or a lost crown", () => 
 test("only a message on a slow link is marked as slow", () => {
   expect(factsAt<Towers>("1-the-bully", 2.05, "towers").slow).toEqual([]);
   expect(factsAt<Towers>("8-slow", 2.55, "towers").slow).not.toEqual([]);
+});
+
+test("the slow link’s timeout bar fills just as the candidate takes the crown", () => {
+  const { wait, timeout } = factsAt<SlowLink>("8-slow", 2.1, "slow-link");
+  const end = (wait!.sent + timeout) / 1e6;
+  const stateAt = (seconds: number) =>
+    factsAt<SlowLink>("8-slow", seconds, "slow-link").members[4]!.state;
+  expect([stateAt(end - 0.001), stateAt(end + 0.001)]).toEqual(["candidate", "leader"]);
+});
+
+test.each([
+  ["at 1.5s cut n4-n6", "The auditor caught you!"],
+  ["at 1.5s cut n3-n4; at 1.5s cut n3-n6", null],
+])("the auditor notices only n4’s crown: %s", (cuts, shortfall) => {
+  const run = play(scenario, `latency all 100ms; at 1.5s crash n5; ${cuts}`, 5.6);
+  expect(figureOf(run, "audit")).toMatchObject({ facts: { shortfall } });
 });
 
 test("descending IDs travel one to six hops, and only the highest comes back", () => {

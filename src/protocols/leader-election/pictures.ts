@@ -152,6 +152,60 @@ const goalTowers = (
   },
 });
 
+/** In the final challenge, an auditor notices if this node leads. */
+const AUDITED = "n4";
+
+export interface Audit extends Towers {
+  readonly audited: NodeId;
+}
+
+const audit: typeof rentTowers = {
+  ...rentTowers,
+  id: "audit",
+  figure(setbacks, world): Illustration<Audit> | null {
+    const picture = towersOf(world, "rent", RENT_TITLE, NO_COUNTS, setbacks);
+    if (!picture) return null;
+    const isCaught = picture.facts.members.some(
+      ({ id, state }) => id === AUDITED && state === "leader",
+    );
+    const shortfall = isCaught ? "The auditor caught you!" : null;
+    return {
+      ...picture,
+      name: "leader-election/audit",
+      facts: { ...picture.facts, audited: AUDITED, shortfall },
+    };
+  },
+};
+
+export interface SlowLink extends Towers {
+  /** The latest Election message, and when it was sent. */
+  readonly wait: { readonly from: NodeId; readonly to: NodeId; readonly sent: number } | null;
+  /** How long a candidate waits for a reply. */
+  readonly timeout: number;
+}
+
+const slowLink = defineChecks().defineMetric<SlowLink["wait"]>({
+  id: "slow-link",
+  start: () => null,
+  on: {
+    send: (wait, { node, peer, data, time }) =>
+      (data.message as ElectionMessage).type === "Election"
+        ? { from: node, to: peer, sent: time }
+        : wait,
+  },
+  read: () => [],
+  figure(wait, world): Illustration<SlowLink> | null {
+    const picture = towersOf(world, "rent", RENT_TITLE, NO_COUNTS);
+    return (
+      picture && {
+        ...picture,
+        name: "leader-election/slow-link",
+        facts: { ...picture.facts, wait, timeout: 0.4 * SECOND },
+      }
+    );
+  },
+});
+
 export interface Grid {
   readonly members: readonly Member[];
   /** The election messages since the latest crash. */
@@ -188,6 +242,8 @@ const gridMetric = (id: string, goal: number | null) =>
   });
 
 export const towers = [
+  audit,
+  slowLink,
   gridMetric("grid", null),
   gridMetric("grid-goal", 15),
   rentTowers,

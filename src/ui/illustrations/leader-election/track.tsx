@@ -44,7 +44,7 @@ const FEW_SEATS = 12;
 const SHORT_BY = 0.2;
 
 function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>) {
-  const { isForChild, you } = useEnvironment();
+  const { isForChild, isLab, you } = useEnvironment();
   const { members, trips, compared, rent } = facts;
   const isWide = width > 500;
   const plan = PLANS[isWide ? "large" : "phone"];
@@ -207,13 +207,14 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
         const [x, y] = placeOf(i);
         // Dots are too close together to wear a crown, so it goes just outside the ring.
         const [outX, outY] = placeOf(i, -seat - 13);
+        // Once a node wins, the hourglasses give way to its crown.
         return (
           <At key={member.id} x={x} y={y}>
             <Seat
               member={member}
               radius={seat}
               side={x < cx - 1 ? -1 : 1}
-              marksParticipant
+              marksParticipant={isLab || leadersOf(members).length === 0}
               crownAt={isCrowd ? [outX - x, outY - y] : undefined}
               isHidden={viewer !== null && viewer !== member.id}
             />
@@ -236,7 +237,11 @@ function Ring({ facts, width, height, messages, deciding }: PictureProps<Track>)
         <Chip
           x={cx}
           y={cy}
-          text={lost ? `${lost.id}’s ${ballot}\nis lost!` : `No ${ballot}\nis left!`}
+          text={
+            lost
+              ? `${lost.id}’s ${ballot}\nis ${isWhole ? "still " : ""}lost!`
+              : `No ${ballot}\nis left!`
+          }
           hue="bad"
           look="solid"
           size={font + 2}

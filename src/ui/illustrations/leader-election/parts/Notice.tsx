@@ -1,36 +1,46 @@
 /** The notice board next to the ring, 184 units wide from the origin. */
 import type { Track } from "../../../../protocols/leader-election/pictures.ts";
 import { Arrow, At, color, Crown, Emblem, Envelope, Panel, Text } from "../../kit/index.ts";
-import { hueOfRank } from "./members.ts";
+import { hueOfRank, rankIn } from "./members.ts";
 
 const WIDTH = 184;
 
-/** Lists the ring's rules that this election has used so far. */
-export function Rules({ facts: { trips } }: { readonly facts: Track }) {
+/** Lists the ring's rules that this election has used so far, and highlights the one that was just applied. */
+export function Rules({ facts: { trips, compared } }: { readonly facts: Track }) {
   const all = Object.values(trips);
+  const latest = compared && Math.sign(rankIn(compared[0]) - rankIn(compared[1]));
   const rules = [
     {
       isUsed: all.some(({ fate }) => fate === "discarded"),
       icon: <Emblem name="wastebasket" size={26} />,
       text: "Lower ID: discard it.\nSend mine, unless\nI’ve already sent one.",
       height: 68,
+      order: -1,
     },
     {
       isUsed: all.some(({ hops }) => hops > 1),
       icon: <Arrow from={[-11, 0]} to={[12, 0]} hue="blue" width={3.5} />,
       text: "Higher ID:\nforward it.",
+      order: 1,
       height: 52,
     },
     {
       isUsed: all.some(({ fate }) => fate === "back"),
       icon: <Crown size={24} />,
       text: "My own ID:\nI’m the leader.",
+      order: 0,
       height: 52,
     },
   ].filter(({ isUsed }) => isUsed);
-  return rules.map(({ icon, text, height }, i) => (
+  return rules.map(({ icon, text, height, order }, i) => (
     <At key={text} y={rules.slice(0, i).reduce((top, rule) => top + rule.height + 6, 0)}>
-      <Panel x={0} y={0} width={WIDTH} height={height} />
+      <Panel
+        x={0}
+        y={0}
+        width={WIDTH}
+        height={height}
+        hue={order === latest ? "blue" : undefined}
+      />
       <At x={20} y={height / 2}>
         {icon}
       </At>

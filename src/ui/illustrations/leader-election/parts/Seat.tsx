@@ -20,7 +20,7 @@ interface SeatProps {
   readonly radius: number;
   /** The seat's marks go on this side, away from the trails. */
   readonly side: -1 | 1;
-  /** Whether a participant gets an hourglass, which it keeps until the result reaches it. */
+  /** Whether a participant gets an hourglass. */
   readonly marksParticipant?: boolean;
   /** Where a leader's crown goes, if not on top of the seat. */
   readonly crownAt?: Point | undefined;

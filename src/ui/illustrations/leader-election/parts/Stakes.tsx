@@ -125,8 +125,8 @@ export function Stakes(props: StakesProps) {
         </At>
       ))}
       {isChallenge && !isForChild && (
-        <At x={222} y={74}>
-          <Landlord isPaidTwice={count > 1} />
+        <At x={228} y={74}>
+          <Landlord isPaidTwice={count > 1 && !shortfall} />
         </At>
       )}
       <Chip
