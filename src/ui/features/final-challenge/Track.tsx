@@ -1,12 +1,11 @@
 import { useId, useRef, type PointerEvent } from "react";
 import { moveTimeOf, type PlanQuestion } from "../../../worker/messages/plan.ts";
 import { Emblem } from "./Emblem.tsx";
+import { placeTimes } from "./schedule-layout.ts";
 import styles from "./Track.module.css";
 
 /** How far the pointer must move before a press becomes a drag, in CSS pixels. */
 const DRAG_THRESHOLD = 4;
-/** The room that each character of a stop's time needs, in CSS pixels. */
-const CHARACTER_WIDTH = 7;
 
 export interface ControlProps {
   readonly question: PlanQuestion;
@@ -33,9 +32,9 @@ export function Track({ question, chosen, xOf, width, onChoose }: Props) {
     .toSorted((a, b) => a.x - b.x);
   // Each stop takes the clicks that are closer to it than to its neighbors.
   const borders = [0, ...stops.slice(1).map(({ x }, i) => (x + stops[i]!.x) / 2), width];
-  // On a schedule, the stops show their times, unless any two would touch.
-  const room = CHARACTER_WIDTH * Math.max(...options.map((option) => option.label.length));
-  const hasTimes = isTimed && stops.slice(1).every(({ x }, i) => x - stops[i]!.x >= room);
+  const times = isTimed ? placeTimes(stops, width) : null;
+  const timeAt = (stop: number, index: number) =>
+    isParking(index) || index === chosen ? undefined : times?.[stop];
   const drag = (event: PointerEvent<HTMLElement>): void => {
     const track = event.currentTarget;
     if (pressedAt.current === null || event.buttons !== 1) return;
@@ -76,8 +75,11 @@ export function Track({ question, chosen, xOf, width, onChoose }: Props) {
             checked={index === chosen}
             onChange={() => onChoose(index)}
           />
-          <span data-parking={isParking(index)} style={{ left: x - borders[i]! }}>
-            {hasTimes && !isParking(index) && index !== chosen && option.label}
+          <span
+            data-parking={isParking(index)}
+            style={{ left: (timeAt(i, index) ?? x) - borders[i]! }}
+          >
+            {timeAt(i, index) !== undefined && option.label}
           </span>
           {!isTimed && <b>{option.label}</b>}
         </label>

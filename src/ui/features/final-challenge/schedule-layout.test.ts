@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { markRows, placeMarks } from "./schedule-layout.ts";
+import { markRows, placeMarks, placeTimes } from "./schedule-layout.ts";
 
 const mark = (at: number, text: string) => ({ at, text, event: "" });
 
@@ -20,4 +20,15 @@ test("a label moves to another line instead of overlapping, and flips at the rig
     ["Heal", 0, false],
     ["Dawn", 0, true],
   ]);
+});
+
+const stop = (x: number, label: string) => ({ x, option: { label } });
+
+test("a long time at either end moves inward to stay on the track", () => {
+  const stops = [stop(10, "Every second"), stop(150, "2 s"), stop(295, "10 s")];
+  expect(placeTimes(stops, 300)).toEqual([42, 150, 286]);
+});
+
+test("no times are shown if moving one inward would make it touch the next", () => {
+  expect(placeTimes([stop(0, "Every second"), stop(90, "2.5 s")], 300)).toBeNull();
 });

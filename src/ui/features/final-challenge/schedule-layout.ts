@@ -11,6 +11,8 @@ const MARGIN = 0.06;
 /** A generous estimate of a label's size, in CSS pixels. */
 const CHARACTER_WIDTH = 7.4;
 const LABEL_PADDING = 16;
+/** The room that each character of a stop's time needs, in CSS pixels. */
+const TIME_CHARACTER_WIDTH = 7;
 
 /** The times at the two ends of the schedule's axis. */
 export interface Axis {
@@ -84,4 +86,26 @@ export function placeMarks(
       ends[line] = start + length;
       return { ...mark, line, isFlipped };
     });
+}
+
+/**
+ * Returns where to center each stop's time so that it stays on the track, or null if any two would touch.
+ * @param stops The track's stops, from left to right. Their positions and the track's `width` are in CSS pixels.
+ */
+export function placeTimes(
+  stops: readonly { readonly x: number; readonly option: { readonly label: string } }[],
+  width: number,
+): readonly number[] | null {
+  const sizes = stops.map(({ option }) => TIME_CHARACTER_WIDTH * option.label.length);
+  const centers = stops.map(({ x }, i) =>
+    Math.min(Math.max(x, sizes[i]! / 2), width - sizes[i]! / 2),
+  );
+  const room = Math.max(...sizes);
+  const fits = stops
+    .slice(1)
+    .every(
+      ({ x }, i) =>
+        x - stops[i]!.x >= room && centers[i + 1]! - centers[i]! >= (sizes[i]! + sizes[i + 1]!) / 2,
+    );
+  return fits ? centers : null;
 }
