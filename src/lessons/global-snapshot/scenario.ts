@@ -21,6 +21,7 @@ import { history } from "../../protocols/global-snapshot/history.ts";
 import {
   audits,
   closeUp,
+  comparison,
   heist,
   instant,
   labTown,
@@ -28,6 +29,7 @@ import {
   movableCut,
   steps,
   town,
+  vault,
 } from "../../protocols/global-snapshot/town.ts";
 import { cutDiagram } from "../../protocols/global-snapshot/figure.ts";
 import { conservation, consistentCut } from "../../protocols/global-snapshot/invariants.ts";
@@ -83,6 +85,8 @@ export const scenario = lesson({
     heist,
     instant,
     steps,
+    comparison,
+    vault,
     markerCount,
     labTown,
     ...audits,

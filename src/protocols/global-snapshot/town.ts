@@ -60,8 +60,6 @@ export interface Town {
    * instant at which to read the balances.
    */
   readonly view: "town" | "close-up" | "movable" | "heist" | "instant";
-  /** Whether the town has a sign that lists the algorithm's rules. */
-  readonly hasSteps: boolean;
   /** How many markers have arrived, and how many the snapshot needs. */
   readonly tally: { readonly count: number; readonly goal: number } | null;
   readonly isFifo: boolean;
@@ -79,7 +77,7 @@ const selectors = nodeSelectors<Bank>(BANK);
 function pictureOf(
   draw: () => Spacetime,
   world: World,
-  use: Town["view"] | "lab" | "steps",
+  use: Town["view"] | "lab",
 ): Illustration<Town> | null {
   if (world.nodes.length > MAX_BANKS) return null;
   const number = latestNumber(world);
@@ -139,8 +137,7 @@ function pictureOf(
       arrivals,
       diagram: draw(),
       isLab: use === "lab",
-      view: use === "lab" || use === "steps" ? "town" : use,
-      hasSteps: use === "steps",
+      view: use === "lab" ? "town" : use,
       tally: null,
       isFifo: ruleOn(world.settings, FIFO_CHANNELS),
       checkpoint: previous?.isComplete ? previous.sum : null,
@@ -163,7 +160,18 @@ export const markerCount = diagramMetric("marker-count", (draw, world) => {
   const count = inlets.filter(({ state }) => state === "closed").length;
   return { ...picture, facts: { ...picture.facts, tally: { count, goal: inlets.length } } };
 });
-export const steps = diagramMetric("steps", (draw, world) => pictureOf(draw, world, "steps"));
+export const steps = diagramMetric("steps", (draw, world) => {
+  const picture = pictureOf(draw, world, "town");
+  return picture && { ...picture, name: "global-snapshot/steps" };
+});
+export const comparison = diagramMetric("comparison", (draw, world) => {
+  const picture = pictureOf(draw, world, "town");
+  return picture && { ...picture, name: "global-snapshot/comparison" };
+});
+export const vault = diagramMetric("vault", (draw, world) => {
+  const picture = pictureOf(draw, world, "town");
+  return picture && { ...picture, name: "global-snapshot/vault" };
+});
 export const instant = diagramMetric("instant", (draw, world) => pictureOf(draw, world, "instant"));
 export const heist = diagramMetric("heist", (draw, world) => pictureOf(draw, world, "heist"));
 
@@ -195,7 +203,12 @@ const hidingMetric = (id: string, initiator: NodeId, start: number, goal: number
       photoTimes: photoTimesOf(picture.facts.banks, initiator, start),
       ...(hidden > 0 && hidden < goal && { missedGoal: goal }),
     };
-    return { ...picture, title: "Which payments miss the photos?", facts };
+    return {
+      ...picture,
+      name: "global-snapshot/getaway",
+      title: "Which payments miss the photos?",
+      facts,
+    };
   });
 export const audits = [
   hidingMetric("audit-by-a", "p", 0.4 * SECOND, 20),

@@ -10,7 +10,6 @@ const OUTCOMES = {
   high: { lines: ["Forger!", "What?!"], moods: ["worried", "sad"], hue: "bad" },
   caught: { lines: ["Gotcha!", "My hero!"], moods: ["happy", "happy"], hue: "good" },
   right: { lines: ["No theft!", "Phew!"], moods: ["happy", "happy"], hue: "good" },
-  petty: { lines: ["Pocket change.", "Phew!"], moods: ["happy", "happy"], hue: "gray" },
   impossible: { lines: ["Impossible!", "Time travel?"], moods: ["worried", "worried"], hue: "bad" },
   possible: { lines: ["That works.", "Phew!"], moods: ["happy", "happy"], hue: "good" },
   incomplete: {
@@ -25,11 +24,24 @@ const OUTCOMES = {
 /** The teller goes to jail when at least this many coins are missing, so catching as many saves her. */
 const GRAND_THEFT = 20;
 
-function outcomeOf({ total, money, caught }: Town["audit"], isStuck: boolean) {
+export function outcomeOf({ total, money, caught }: Town["audit"], isStuck: boolean) {
   if (total === null) return isStuck ? OUTCOMES.stuck : null;
   if (total > money) return OUTCOMES.high;
   if (total === money) return caught >= GRAND_THEFT ? OUTCOMES.caught : OUTCOMES.right;
   return money - total >= GRAND_THEFT ? OUTCOMES.jailed : OUTCOMES.low;
+}
+
+/** Draws jail bars over a person who is 62 units tall, if this outcome sends the teller to jail. */
+export function Bars({ outcome }: { readonly outcome: object | null }) {
+  return (
+    outcome === OUTCOMES.jailed && (
+      <path
+        d="M-30 -33 h60 v64 h-60 Z m15 0 v64 m15 0 v-64 m15 0 v64"
+        strokeWidth={3}
+        style={{ fill: "none", stroke: EDGE }}
+      />
+    )
+  );
 }
 
 const CAST = [
@@ -63,13 +75,7 @@ export function Accusation({
   return CAST.map(({ name, look, shirt, side }, i) => (
     <At key={name} x={x + side * reach} y={y}>
       <Person look={look} size={62} shirt={shirt} mood={outcome?.moods[i] ?? "neutral"} />
-      {outcome === OUTCOMES.jailed && name === "Teller" && (
-        <path
-          d="M-30 -33 h60 v64 h-60 Z m15 0 v64 m15 0 v-64 m15 0 v64"
-          strokeWidth={3}
-          style={{ fill: "none", stroke: EDGE }}
-        />
-      )}
+      {name === "Teller" && <Bars outcome={outcome} />}
       <Chip y={isLow ? 30 : 38} text={name} size={13} hue={shirt} />
       {outcome && (
         <Bubble

@@ -106,7 +106,7 @@ export function CloseUp({ facts: actual, width, height, time }: PictureProps<Tow
   const isAboutCut = isMovable && !isHeist;
   const ifConsistent = facts.audit.total === facts.audit.money ? "possible" : "incomplete";
   const aboutCut = isBroken ? "impossible" : ifConsistent;
-  const aboutTotal = isPerfectCrime ? "fooled" : facts.missedGoal ? "petty" : undefined;
+  const aboutTotal = isPerfectCrime ? "fooled" : undefined;
   const verdict = isBroken ? "✗ Inconsistent cut" : "✓ Consistent cut";
   return (
     <>

@@ -32,6 +32,8 @@ interface DiagramProps {
   /** Draws only this bank's own events and messages, without the cut. */
   readonly only: string | null;
   readonly hasMarkers: boolean;
+  /** Fades the payments that don’t cross a finished cut. */
+  readonly isAboutCrossings?: boolean;
   /** The children are drawn on the timelines, under the arrows and events. */
   readonly children?: ReactNode;
 }
@@ -70,7 +72,8 @@ function inLine({
  * Draws a timeline for each bank, with an arrow for each message. Everything before the cut is shaded, and a timeline is
  * orange while its bank records a channel.
  */
-export function Diagram({ facts, width, height, time, only, hasMarkers, children }: DiagramProps) {
+export function Diagram(props: DiagramProps) {
+  const { facts, width, height, time, only, hasMarkers, isAboutCrossings, children } = props;
   const { processes, events } = facts.diagram;
   const messages = inLine(facts);
   const hasLabels = !facts.isLab;
@@ -263,7 +266,9 @@ export function Diagram({ facts, width, height, time, only, hasMarkers, children
         const hasProp = hasLabels && height > 150 && progress > Math.max(0.4, share);
         // A role-play asks about the messages in flight, so the delivered ones fade.
         const isPast = only !== null && receipt !== null;
-        const isAside = control && facts.view === "close-up" && !hasMarkers;
+        const isAside = control
+          ? facts.view === "close-up" && !hasMarkers
+          : isAboutCrossings && !crosses && cut.length === processes.length;
         return (
           <g key={i} opacity={isPast ? 0.3 : isAside ? 0.45 : 1}>
             <Arrow

@@ -29,9 +29,8 @@ interface PlannerProps extends PictureProps<Town> {
 
 export function Planner({ facts: { banks, diagram }, photoTimes, width, height }: PlannerProps) {
   const { dialFor } = useEnvironment();
-  const zoom = width < 500 || height < 250 ? 1 : 1.4;
-  const isTall = height >= 250;
-  const axis = isTall ? 22 : 0;
+  const zoom = width < 500 ? 1 : 1.4;
+  const axis = 22;
   const [w, h, band] = [width / zoom, height / zoom - axis, 32];
   const { left, right, xOf } = scaleOf(diagram, w, h);
   const yOf = (i: number) => band + 40 + (i * (h - band - 80)) / (banks.length - 1);
@@ -59,13 +58,12 @@ export function Planner({ facts: { banks, diagram }, photoTimes, width, height }
         <Text x={w - 9} y={band / 2} anchor="end" text="after it →" size={15} />
         <rect y={band} width={w} height={h - band} style={{ fill: SCENERY.paper }} />
         <polygon points={`0,${band} ${edge} 0,${h}`} style={{ fill: tint("purple", 0.26) }} />
-        {isTall &&
-          payments[0]?.ticks.map(({ x, text }) => (
-            <At key={text} x={x}>
-              <path d={`M0 ${yOf(0)} V${h}`} strokeDasharray="2 5" style={{ stroke: FAINT }} />
-              <Text y={h + axis / 2} text={text} size={13} />
-            </At>
-          ))}
+        {payments[0]?.ticks.map(({ x, text }) => (
+          <At key={text} x={x}>
+            <path d={`M0 ${yOf(0)} V${h}`} strokeDasharray="2 5" style={{ stroke: FAINT }} />
+            <Text y={h + axis / 2} text={text} size={13} />
+          </At>
+        ))}
         <polyline
           points={edge}
           strokeWidth={2.5}
