@@ -74,3 +74,13 @@ test.each([
   const values = scenario.metrics.flatMap((metric, i) => metric.read(world.metrics[i], world));
   expect(values.find(({ id }) => id === "jobs")?.tone).toBe(tone);
 });
+
+test.each([
+  ["3-twice", ["hire", "start", "timeout", "resend", "repeat"]],
+  ["3-once", ["hire", "start", "timeout", "resend", "recognize"]],
+  ["7-alice-rehires", ["hire", "start", "timeout", "replace", "repeat"]],
+])("the story of %s is %j", (run, kinds) => {
+  expect(figureOf(play(scenario, `${run}.txt`, 8), "tampering")).toMatchObject({
+    facts: { story: kinds.map((kind) => ({ kind })) },
+  });
+});

@@ -61,6 +61,7 @@ export const childNames = {
   "Casual!": "Chocolate!",
   "award, ID": "order",
   awards: "orders",
+  "Lost: poll": "Lost: call",
   "pays twice": "pays double",
   translate: "cakes",
   draw: "pictures",

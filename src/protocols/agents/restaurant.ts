@@ -22,6 +22,7 @@ const managers = nodeSelectors<Manager>(MANAGER);
 const MAX_DISHES = 20;
 /** The number of completed jobs that are remembered, to notice one that is done twice. */
 const MAX_COMPLETED = 20;
+const MAX_MOMENTS = 6;
 
 export interface Ticket {
   readonly number: string;
@@ -37,6 +38,21 @@ export interface Contractor {
   readonly bid: number | null;
   readonly isHired: boolean;
   readonly tickets: readonly Ticket[];
+}
+
+/** An event that helps to decide how many times a job is done. */
+export interface Moment {
+  /** A second auction `rehire`s the same agent or `replace`s it, and a `repeat` is a second task for the job. */
+  readonly kind:
+    | "hire"
+    | "timeout"
+    | "resend"
+    | "rehire"
+    | "replace"
+    | "start"
+    | "repeat"
+    | "recognize";
+  readonly agent: NodeId;
 }
 
 /** What the manager has been told about the latest job, and what it owes. */
@@ -61,6 +77,8 @@ interface History {
   /** The latest jobs that were completed, and how many times a job has been completed again. */
   readonly completed: readonly number[];
   readonly repeats: number;
+  /** The job's latest decisive events, oldest first. */
+  readonly story: readonly Moment[];
 }
 
 export interface Restaurant extends Omit<History, "awards" | "prices" | "completed"> {
@@ -82,6 +100,8 @@ export interface Restaurant extends Omit<History, "awards" | "prices" | "complet
   /** Whether each step is checked. */
   readonly isChecked: boolean;
   readonly isLab: boolean;
+  /** The node whose memory and disk are on the table. */
+  readonly opened: NodeId;
 }
 
 const NEW_JOB = {
@@ -95,6 +115,7 @@ const NEW_JOB = {
   charges: [],
   save: null,
   cancel: null,
+  story: [],
 };
 
 function factsOf(
@@ -102,7 +123,7 @@ function factsOf(
   world: World,
   cast: readonly NodeId[],
   isLab: boolean,
-): Omit<Restaurant, "detail"> {
+): Omit<Restaurant, "detail" | "opened"> {
   const manager = managers.getContext(managers.one(world));
   const saved = managers.one(world).disk as Partial<Manager>;
   const tasksOf = (id: NodeId) => agents.contextOrDisk(world.node(id)).tasks ?? [];
@@ -162,12 +183,17 @@ function withCompletion(before: History, job: number, agent: NodeId, taskId: str
   };
 }
 
+const withMoment = (before: History, kind: Moment["kind"], agent: NodeId): History => ({
+  ...before,
+  story: [...before.story, { kind, agent }].slice(-MAX_MOMENTS),
+});
+
 const restaurantOf = (
   id: string,
   title: string,
   detail: Restaurant["detail"],
   cast: readonly NodeId[] = ["b1"],
-  { isLab = false } = {},
+  { isLab = false, isFinal = false, opened = "b1" } = {},
 ) =>
   defineChecks<typeof logEvents, AgentMessage>().defineMetric<History>({
     id,
@@ -182,6 +208,10 @@ const restaurantOf = (
         heard: node === "c1" ? null : before.heard,
       }),
       send: {
+        SendMessage(before) {
+          const latest = before.story.at(-1);
+          return latest?.kind === "timeout" ? withMoment(before, "resend", latest.agent) : before;
+        },
         CancelTask: (before, _, { time }) => ({ ...before, cancel: { from: time, to: null } }),
       },
       deliver: {
@@ -194,29 +224,43 @@ const restaurantOf = (
         }),
       },
       log: {
-        recognized: (before) => ({ ...before, isRecognized: true }),
+        recognized: (before, _, { node }) => ({
+          ...withMoment(before, "recognize", node),
+          isRecognized: true,
+        }),
+        "timed-out": (before, { agent }) => withMoment(before, "timeout", agent),
         worked: (before, _, { time }) => ({
           ...before,
           save: { from: time, to: time + DELAYS.save },
         }),
         awarded(before, { to }, { time }, world) {
           const price = managers.getContext(managers.one(world))?.bids[to] ?? 0;
-          return { ...before, silentSince: time, awards: { ...before.awards, [to]: price } };
+          const isFirst = Object.keys(before.awards).length === 0;
+          const kind = isFirst ? "hire" : to in before.awards ? "rehire" : "replace";
+          return {
+            ...withMoment(before, kind, to),
+            silentSince: time,
+            awards: { ...before.awards, [to]: price },
+          };
         },
         stored(before, { job, taskId, state }, { node }) {
           if (state === "completed") return withCompletion(before, job, node, taskId);
           if (state !== "submitted") return before;
           const price = before.awards[node] ?? 0;
-          return { ...before, prices: { ...before.prices, [`${node} ${taskId}`]: price } };
+          const kind = Object.keys(before.prices).length === 0 ? "start" : "repeat";
+          return {
+            ...withMoment(before, kind, node),
+            prices: { ...before.prices, [`${node} ${taskId}`]: price },
+          };
         },
       },
     },
     read: () => [],
     figure: (history, world): Illustration<Restaurant> => ({
       type: "illustration",
-      name: "agents/restaurant",
+      name: isFinal ? "agents/tampering" : "agents/restaurant",
       title,
-      facts: { ...factsOf(history, world, cast, isLab), detail },
+      facts: { ...factsOf(history, world, cast, isLab), detail, opened },
     }),
   });
 
@@ -308,6 +352,8 @@ export const pictures = [
   restaurantOf("bills", "What does c1 owe?", "bill", ["a1", "a2", "b1"]),
   restaurantOf("polling", "The fix: keep asking, and hire no one else", "bill", ["a1", "a2", "b1"]),
   restaurantOf("disks", "What survives a crash?", "disks"),
+  restaurantOf("manager-disks", "What survives a crash?", "disks", ["b1"], { opened: "c1" }),
+  restaurantOf("tampering", "What does c1 owe?", "bill", ["a1", "a2", "b1"], { isFinal: true }),
   restaurantOf("race", "Which ending gets recorded first?", "race"),
   restaurantOf("free-play", "Who gets the job?", "menu", ["a1", "a2", "b1", "b2"], { isLab: true }),
   diners,

@@ -68,11 +68,10 @@ export function States({ facts, width, height }: Props) {
       ))}
       {(Object.keys(spots) as TaskState[]).map((state) => (
         <g key={state}>
-          {width > 500 && (
+          {width > 500 && state === facts.state && (
             <At
               x={at(state, STATE_EMBLEMS[state][1])[0]}
               y={at(state, 0, STATE_EMBLEMS[state][2])[1]}
-              opacity={state === facts.state ? 1 : 0.4}
             >
               <Emblem name={STATE_EMBLEMS[state][0]} size={32} />
             </At>
@@ -118,7 +117,7 @@ export function Menu({
   const dish = worst ?? dishes.findLast(({ result }) => result) ?? dishes[0]!;
   const isWrong = dish.result === "wrong" || dish.result === "failed";
   const isCaught = dish.result === "corrected" || dish.result === "failed";
-  const hasAuthor = isWide && dish.result === "wrong" && !isForChild && !isLab;
+  const hasAuthor = dish.result === "wrong" && !isForChild && !isLab;
   const [x, size] = [page + (width - page) * (isWide ? 0.36 : 0.39), isWide ? 20 : 13];
   return (
     <>
@@ -198,8 +197,16 @@ export function Menu({
         <Chip
           x={x}
           y={0.8 * height}
-          text={hasAuthor ? `b1 wrote “${dish.wrong}”` : isWrong ? dish.wrong : dish.right}
-          size={hasAuthor ? 16 : size}
+          text={
+            hasAuthor
+              ? isWide
+                ? `b1 wrote “${dish.wrong}”`
+                : `b1: ${dish.wrong}`
+              : isWrong
+                ? dish.wrong
+                : dish.right
+          }
+          size={hasAuthor && isWide ? 16 : size}
           hue={isWrong ? "bad" : "good"}
           look={isWrong ? "solid" : "soft"}
         />

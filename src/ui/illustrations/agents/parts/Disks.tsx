@@ -1,4 +1,4 @@
-/** What a crash erases and what it spares: the memory and the disk of the manager and of a lone agent. */
+/** What a crash erases and what it spares: the memory and the disk of the manager or of a lone agent. */
 import type { Restaurant } from "../../../../protocols/agents/restaurant.ts";
 import {
   At,
@@ -76,7 +76,7 @@ function Disk({ text, width, height, size, isRead }: StoreProps & { readonly isR
 }
 
 export function Disks({
-  facts: { contract, contractors, heard, dishes, state },
+  facts: { contract, contractors, heard, dishes, state, opened },
   messages,
   width,
   height,
@@ -84,39 +84,28 @@ export function Disks({
   const { nodeOf } = useEnvironment();
   const { id, tickets } = contractors[0]!;
   const ticket = tickets.at(-1);
-  const isDown = (node: string) => nodeOf(node)?.status === "crashed";
-  const size = width > 500 ? 17 : 13;
-  const box = { width: (width > 500 ? 0.21 : 0.235) * width, height: height - 2 * size, size };
+  const size = width > 500 ? 19 : 14;
+  const box = { width: (width > 500 ? 0.32 : 0.44) * width, height: height - 2 * size, size };
   const done = dishes.filter(({ result }) => result !== null).length;
   // A manager that polls after a restart can only know the contractor from her disk.
   const isRecalled = state === "completed" && messages.some(isPoll);
-  const owners = [
-    {
-      owner: "c1",
-      x: box.width + 3,
-      memory: isDown("c1") ? null : heard ? `${id} said\n${heard}` : "no news",
-      disk: contract && `task ${contract.number ?? "?"}\nawarded\nto ${contract.agent}`,
-    },
-    {
-      owner: id,
-      x: width - box.width - 3,
-      memory: isDown(id) || state === "failed" ? null : `${done} of ${dishes.length}\ndishes`,
-      disk: ticket ? `task ${ticket.number}\n${ticket.state}` : null,
-    },
-  ];
-  return owners.map(({ owner, x, memory, disk }) => (
-    <At key={owner} x={x} y={1.7 * size}>
-      <Text
-        y={-0.9 * size}
-        text={`Inside ${owner}${owner === "c1" ? "’s program" : ""}`}
-        size={size}
-      />
-      <At x={-box.width / 2 - 2}>
-        <Memory {...box} text={memory} />
+  const isManager = opened === "c1";
+  const news = heard ? `${id} said\n“${heard}”` : "no news";
+  const work = state === "failed" ? null : `${done} of ${dishes.length}\ndishes`;
+  const award = contract && `task ${contract.number ?? "?"}\nawarded to ${contract.agent}`;
+  const task = ticket ? `task ${ticket.number}\n${ticket.state}` : null;
+  return (
+    <At x={width / 2} y={1.7 * size}>
+      <Text y={-0.9 * size} text={`Inside ${opened}${isManager ? "’s program" : ""}`} size={size} />
+      <At x={-box.width / 2 - 5}>
+        <Memory
+          {...box}
+          text={nodeOf(opened)?.status === "crashed" ? null : isManager ? news : work}
+        />
       </At>
-      <At x={box.width / 2 + 2}>
-        <Disk {...box} text={disk} isRead={isRecalled && owner === "c1"} />
+      <At x={box.width / 2 + 5}>
+        <Disk {...box} text={isManager ? award : task} isRead={isManager && isRecalled} />
       </At>
     </At>
-  ));
+  );
 }
