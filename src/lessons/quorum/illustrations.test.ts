@@ -101,3 +101,9 @@ test("a slow clock can’t stamp a write earlier than the coordinator’s own co
     300_001,
   );
 });
+
+test("a second replica doubles Alice’s wait", () => {
+  const waited = "facts.rounds.0.waited";
+  expect(figure("compared-store", "3-partial", 2)).toHaveProperty(waited, 200_000);
+  expect(figure("compared-store", "3-overlapping", 2)).toHaveProperty(waited, 400_000);
+});

@@ -42,6 +42,8 @@ export interface Round {
   readonly stage: "open" | "done" | "failed";
   /** Whether the client has its response. */
   readonly isOver: boolean;
+  /** How long the client waited for that response. The lab doesn't record this. */
+  readonly waited?: Micros;
 }
 
 export interface Copy {
@@ -192,7 +194,8 @@ const store = defineMetric<Rounds>({
       "read-failed": end("failed"),
       "write-failed": end("failed"),
     },
-    return: (rounds, { node }) => amend(rounds, node, () => ({ isOver: true })),
+    return: (rounds, { node, time, data }) =>
+      amend(rounds, node, () => ({ isOver: true, waited: time - data.began })),
   },
   read: () => [],
   figure: storeWith("c1", "c2"),
@@ -211,6 +214,15 @@ const plainStore: typeof store = {
     const picture = storeWith("c1", "c2")(rounds, world);
     return { ...picture, facts: { ...picture.facts, isPlain: true } };
   },
+};
+
+const comparedStore: typeof store = {
+  ...store,
+  id: "compared-store",
+  figure: (rounds, world): Illustration<Store> => ({
+    ...storeWith("c1", "c2")(rounds, world),
+    name: "quorum/compared",
+  }),
 };
 
 const rivalStore: typeof store = {
@@ -290,6 +302,7 @@ const timestamps = defineMetric<readonly Stamped[]>({
 export const pictures = [
   store,
   plainStore,
+  comparedStore,
   rivalStore,
   distantStore,
   storeWithCarol,

@@ -33,10 +33,19 @@ interface Comparison {
 /** Compares the last request's quorum with that of the latest write before it. */
 export function compare(
   rounds: readonly Round[],
-  { copies, home }: Store,
-  { isLab, isWide }: Layout,
+  { clients, copies, home, rounds: all }: Store,
+  { isLab, isWide, body }: Layout,
 ): Comparison {
   const [write, last] = [rounds.slice(0, -1).findLast(({ isWrite }) => isWrite), rounds.at(-1)];
+  // Carol's read misses a write that timed out, whose tray may no longer fit.
+  if (
+    !isLab &&
+    clients.length > 2 &&
+    all[0]?.stage === "failed" &&
+    last?.stage === "done" &&
+    last.city !== home
+  )
+    return { shared: [], verdict: { text: "Partial\nwrite", hue: "warning" } };
   if (!write || !last) return { shared: [] };
   // A request that timed out has no quorum to compare.
   if (!last.isWrite && (write.stage === "failed" || last.stage === "failed")) return { shared: [] };
@@ -46,7 +55,10 @@ export function compare(
     rounds.some(({ isWrite, stage, city }) => isWrite && stage === "done" && city === home) &&
     copies.every(({ city }) => city !== home)
   )
-    return { shared: [], verdict: { text: `${home}\nerased`, hue: "bad" } };
+    // A replica that is wide enough says so itself.
+    return body > 80
+      ? { shared: [] }
+      : { shared: [], verdict: { text: `${home}\nerased`, hue: "bad" } };
   const shared = Object.keys(write.heard)
     .filter((id) => id in last.heard)
     .toSorted();
@@ -207,6 +219,8 @@ function Tray({ round, layout, isPast }: TrayProps) {
               look={stage === "done" && heard[id] !== city ? "gone" : "solid"}
               size={13}
             />
+          ) : heard[id] === "nothing" ? (
+            <Text text="none" size={13} />
           ) : (
             <Postcard city={heard[id]!} size={row} />
           )}

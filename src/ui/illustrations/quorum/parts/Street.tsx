@@ -37,11 +37,13 @@ interface StreetProps {
   readonly facts: Store;
   readonly width: number;
   readonly height: number;
+  /** How many requests are drawn above the street. */
+  readonly rows: number;
   /** Hides Alice and the parcels, which a replica can't see. */
   readonly isDeciding: boolean;
 }
 
-export function Street({ facts, width, height, isDeciding }: StreetProps) {
+export function Street({ facts, width, height, rows, isDeciding }: StreetProps) {
   const { rounds, home } = facts;
   const { isForChild, actionOn, you } = useEnvironment();
   const sent = rounds.flatMap(({ isWrite, stage, isOver, city }) =>
@@ -53,12 +55,13 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
   const isWide = width > 500;
   const ground = height - ROAD;
   // A third request takes some of the sky, so the cities shrink to stay under it.
-  const hasRoom = isWide && rounds.length < 3;
+  const hasRoom = isWide && rows < 3;
   const size = hasRoom ? 80 : isWide ? 62 : 46;
   const depot = isWide ? 70 : 0;
   const xOf = (city: string): number =>
     depot + ((width - depot) * (Math.max(0, CITIES.indexOf(city)) + 0.5)) / cities.length;
   const latest = sent.at(-1);
+  const isChoosing = Boolean(actionOn({ type: "choice", label: "Oslo" }));
   return (
     <>
       <At y={ground}>
@@ -73,7 +76,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
         const hold = actionOn({ type: "choice", label: HOLDS[city] ?? "" }) && HOLDS[city];
         return (
           <At key={city} x={xOf(city)} y={ground}>
-            {!hold && <Outskirts city={city} size={size} />}
+            {!isChoosing && <Outskirts city={city} size={size} />}
             <Clickable
               subject={{ type: "choice", label: hold ?? CHOICES[city] ?? city }}
               x={-0.7 * size}
@@ -102,9 +105,12 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
               <At x={0.78 * size} y={-0.24 * size}>
                 <Emblem name="cat" size={0.58 * size} />
                 {/* Lima is at the end of the road, with no room for a bubble. */}
-                {isWide && city === latest && city !== "Lima" && (
-                  <Bubble x={24} y={-10} side="right" text={"Wrong\nhouse!"} hue="bad" />
-                )}
+                {isWide &&
+                  city === latest &&
+                  city !== "Lima" &&
+                  !(facts.isPlain && facts.isSloppy) && (
+                    <Bubble x={24} y={-10} side="right" text={"Wrong\nhouse!"} hue="bad" />
+                  )}
               </At>
             )}
             {sent.includes(city) && (
@@ -132,7 +138,7 @@ export function Street({ facts, width, height, isDeciding }: StreetProps) {
           mood={moodOfAlice(facts)}
         />
       )}
-      {actionOn({ type: "choice", label: "Oslo" }) && (
+      {isChoosing && (
         <At x={(xOf("Rome") + xOf("Oslo")) / 2} y={ground - 0.2 * size}>
           <Token
             choices={CITIES}
