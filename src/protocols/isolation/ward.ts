@@ -342,7 +342,7 @@ export const audit = wardOf("audit", (seen, world) => {
   };
   return {
     type: "illustration",
-    name: "isolation/ward",
+    name: "isolation/audit",
     title: "Is it really serializable?",
     facts,
   };

@@ -3,6 +3,7 @@ import type { RowLocks } from "../../../protocols/isolation/locks.ts";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   EDGE,
@@ -24,6 +25,9 @@ type Rows = readonly RowLocks[];
 
 const WIDE = { person: 116, card: 250, tall: 160, font: 20 };
 const NARROW = { person: 56, card: 136, tall: 116, font: 13 };
+
+/** What each doctor says about their read locks, until a write has to wait. */
+const REMARKS = ["No one else\ncan change\nwhat I read.", "But I can\nread those\nrows too."];
 
 /** Draws a padlock with its holder's name, in proportion to the font size. */
 function Padlock({
@@ -108,6 +112,16 @@ function Picture({ facts: rows, width, height, messages }: PictureProps<Rows>) {
                 mood={waitsFor ? "worried" : "neutral"}
               />
               <Chip y={person / 2 + 6} text={id} hue={HUES[side]} look="solid" size={font} />
+              {!isReading && rows.every((row) => row.waitsFor === null) && (
+                <Bubble
+                  y={side === 0 ? person / 2 + font + 6 : -person / 2 - 2}
+                  side={side === 0 ? "below" : "above"}
+                  shift={-sign * 0.36 * person}
+                  text={REMARKS[side]!}
+                  hue={HUES[side]}
+                  size={font + 1}
+                />
+              )}
             </At>
             {progress > 0 && (
               <>

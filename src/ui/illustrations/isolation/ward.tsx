@@ -1,7 +1,6 @@
 /** A hospital ward, with the database on the wall between two doctors, and the patients who depend on it. */
 import type { Ward } from "../../../protocols/isolation/ward.ts";
 import {
-  Arrow,
   At,
   Bubble,
   Chip,
@@ -23,18 +22,18 @@ import {
 } from "../kit/index.ts";
 import { Arrivals } from "./parts/Arrivals.tsx";
 import { Beds, isAbandoned, isSettled, outcomeOf, verdictOf } from "./parts/Beds.tsx";
+import { checksOf, CommitCheck } from "./parts/CommitCheck.tsx";
+import { Graph } from "./parts/Graph.tsx";
 import { LevelChoices, LevelSign } from "./parts/LevelSign.tsx";
-import { NextStep } from "./parts/NextStep.tsx";
-import { Clipboard, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
+import { Clipboard, reasonOf, rowsIn, Sticky, Whiteboard, wordsFor } from "./parts/Papers.tsx";
 import { knownTo, reactionOf } from "./parts/reactions.ts";
 import { Request, useIsRuling } from "./parts/Request.tsx";
 import { HUES, Schedule } from "./parts/Schedule.tsx";
-import { TestCards } from "./parts/TestCards.tsx";
 
 type Props = PictureProps<Ward>;
 
 /** Positions for the left half of the picture. The right half mirrors them. */
-const LAYOUTS = {
+export const LAYOUTS = {
   wide: {
     size: 88,
     doctor: [62, 99],
@@ -297,88 +296,6 @@ function shorten(label: string, isRequest: boolean, isNarrow: boolean): string {
     .replace("committed", isNarrow ? "saved" : "committed");
 }
 
-/** Draws the precedence graph, whose vertices are the two doctors. */
-function Graph(props: Props) {
-  const { facts, width } = props;
-  const { size, doctor, floor } = layoutOf(props);
-  const { isForChild } = useEnvironment();
-  const isCycle = facts.precede!.length === facts.doctors.length;
-  const aborted = facts.doctors.find(({ conflict }) => conflict === "cycle");
-  const cycle = aborted ? `a cycle, so ${aborted.id} aborts` : "a cycle";
-  // The first arrow gets no verdict until a doctor commits, because a second arrow might follow.
-  const isUndecided =
-    facts.precede!.length === 1 && facts.doctors.every(({ outcome }) => outcome === "running");
-  const font = width < 500 ? 13 : 18;
-  const [y, bend] = [0.47 * floor, 0.18 * floor];
-  const ends = [doctor[0] + 0.7 * size, width - doctor[0] - 0.7 * size];
-  return (
-    <>
-      {facts.doctors.map(({ id }, side) => {
-        const lift = side === 0 ? -1 : 1;
-        const { id: other, write } = facts.doctors[1 - side]!;
-        if (!facts.precede!.includes(id)) return null;
-        return (
-          <g key={id}>
-            <Arrow
-              from={[ends[side]!, y + 14 * lift]}
-              to={[ends[1 - side]!, y + 14 * lift]}
-              bend={bend}
-              hue={HUES[side]}
-              width={font / 3}
-            />
-            {!isForChild && (
-              <Text
-                x={width / 2}
-                y={y + lift * (bend + 14 + 1.45 * font)}
-                text={
-                  write ? `${id} didn’t see ${other}’s change` : `${other} read what ${id} wrote`
-                }
-                size={Math.max(13, font - 2)}
-                hue={HUES[side]}
-              />
-            )}
-            <Chip
-              x={width / 2}
-              y={y + lift * (bend + 14)}
-              text={
-                isForChild
-                  ? write
-                    ? `${id} needs ${other} to stay`
-                    : `${id} went first`
-                  : `${id} before ${other}`
-              }
-              hue={HUES[side]}
-              look="solid"
-              size={font}
-            />
-          </g>
-        );
-      })}
-      {props.messages
-        .filter(({ to, fate }) => to === "db" && fate === "flying")
-        .map((message) => {
-          const x = width < 500 ? 35 : doctor[0];
-          const isLeft = message.from === facts.doctors[0]!.id;
-          return (
-            <At key={message.from} x={isLeft ? x : width - x} y={0.8 * floor}>
-              <NextStep message={message} isSmall={width < 500} />
-            </At>
-          );
-        })}
-      {!isUndecided && (
-        <Chip
-          x={width / 2}
-          y={y}
-          text={isCycle ? cycle : "no cycle"}
-          hue={isCycle ? "bad" : "good"}
-          look="solid"
-          size={1.2 * font}
-        />
-      )}
-    </>
-  );
-}
-
 /** Draws the doctors and the database between them. */
 function Room(props: Props) {
   const { facts, width } = props;
@@ -396,7 +313,7 @@ function Room(props: Props) {
   return (
     <>
       {facts.precede ? (
-        <Graph {...props} />
+        <Graph {...props} layout={layout} />
       ) : (
         <At x={width / 2} y={board[1]}>
           <Whiteboard facts={facts} outcome={outcomeOf(facts)} width={board[0]} height={board[2]} />
@@ -452,6 +369,9 @@ function Picture(props: Props) {
   const isRuling = useIsRuling();
   // On a phone, the verdict would crowd the level's name, so it waits until there is an outcome.
   const isQuiet = width < 500 && facts.showsLevel && !isForChild && !isBad && !isWon;
+  // A phone's whiteboard has no room for the reason behind an abort, so it takes the verdict's place.
+  const reason = isQuiet && reasonOf(facts)?.replace("\n", " ");
+  const checks = height < 250 && !isForChild ? checksOf(facts) : null;
   // The graph sits directly above the schedule that its arrows come from. A child's picture keeps the dog.
   if (facts.precede && height >= 250 && !isForChild)
     return (
@@ -480,17 +400,17 @@ function Picture(props: Props) {
       {!isStrip && (
         <path d={`M0 ${floor} H${width}`} strokeWidth={6} style={{ stroke: SCENERY.metal }} />
       )}
-      {desk > 0 && (
+      {desk > 0 && !facts.tests && (
         <>
           <At x={middle} y={beds}>
-            <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} isStrip={isStrip} />
+            {!checks && (
+              <Beds facts={facts} width={width - left - (isStrip ? 12 : 0)} isStrip={isStrip} />
+            )}
             {!isStrip && <Arrivals facts={facts} width={width} />}
           </At>
           <At y={desk}>
             {props.deciding !== null && isOffered("Serializable") ? (
               <LevelChoices width={width} height={height - desk} />
-            ) : facts.tests ? (
-              <TestCards tests={facts.tests} width={width} height={height - desk} />
             ) : (
               <Schedule facts={facts} width={width} height={height - desk} />
             )}
@@ -506,6 +426,14 @@ function Picture(props: Props) {
           look={isBad || isWon ? "solid" : "soft"}
           size={width < 500 ? 13 : 16}
         />
+      )}
+      {reason && !isRuling && (
+        <Chip x={middle} y={floor} text={reason} hue="blue" look="solid" size={13} />
+      )}
+      {checks && (
+        <At x={isStrip ? middle : 67} y={isStrip ? 76 : 111}>
+          <CommitCheck checks={checks} isSmall={!isStrip} />
+        </At>
       )}
       <Room {...props} {...(isStrip && ROOM)} />
     </>

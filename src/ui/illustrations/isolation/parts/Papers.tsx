@@ -63,7 +63,7 @@ function Tables({
 }
 
 /** Says why the database aborted a transaction, if it just did. */
-function reasonOf({ doctors, steps, rows }: Ward): string | null {
+export function reasonOf({ doctors, steps, rows }: Ward): string | null {
   const { id, conflict, reads } = doctors.find((one) => one.id === steps.at(-1)?.by) ?? {};
   if (!conflict) return null;
   const count = reads?.[0]?.["patients"];
@@ -187,7 +187,12 @@ export function Whiteboard({
           ) : (
             hasOld && (
               <Explained as="Old version: a count that was committed earlier">
-                <Text y={height - size - 2} text={`old: ${oldCount}`} size={size} hue="gray" />
+                <Text
+                  y={height - size - 2}
+                  text={`old${width < 130 ? "" : " version"}: ${oldCount}`}
+                  size={size}
+                  hue="blue"
+                />
               </Explained>
             )
           )}

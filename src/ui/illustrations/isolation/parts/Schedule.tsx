@@ -39,6 +39,13 @@ function wordsOf(
   return anomaly ? `${text}${isLow ? ": " : "\n"}${anomaly.replace("able read", "able")}` : text;
 }
 
+/** Names the rows that a step uses, because the precedence graph's conflicts depend on them. */
+function withRows(step: Ward["steps"][number], isNarrow: boolean): Ward["steps"][number] {
+  if (step.kind === "read") return { ...step, text: isNarrow ? "read both" : "read\nboth rows" };
+  if (step.kind !== "write") return step;
+  return { ...step, text: isNarrow ? `write ${step.by}` : `write\n${step.by}’s row` };
+}
+
 const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0);
 
 /** Leaves out a doctor's committed transactions once the next one begins, unless that would hide an anomaly. */
@@ -55,14 +62,16 @@ function currentIn(steps: Ward["steps"]): Ward["steps"] {
 
 export function Schedule({ facts, width, height }: ScheduleProps) {
   const { doctors, precede } = facts;
-  const { measure, isLab } = useEnvironment();
+  const { measure, isLab, isForChild } = useEnvironment();
   const isNarrow = width < 500;
   const isLow = height < 90;
   const band = Math.min(0.4 * height, 46);
   const left = isNarrow ? 30 : 84;
   const room = width - left - (isNarrow ? 4 : 10);
   const slot = Math.floor(room / SLOTS);
-  const recent = isLab ? facts.steps : currentIn(facts.steps);
+  const recent = (isLab ? facts.steps : currentIn(facts.steps)).map((step) =>
+    precede && !isForChild ? withRows(step, isNarrow) : step,
+  );
   const isCrowded = recent.length > SLOTS;
   const widthOf = (step: Ward["steps"][number]) =>
     isNarrow
