@@ -229,29 +229,30 @@ export interface Sorting {
   }[];
 }
 
-/** Defines a picture that follows these keys to their slots and their shards. */
-const sortingOf = (id: string, title: string, keys: readonly number[]) =>
-  figureMetric(id, (world): Illustration<Sorting> => ({
-    type: "illustration",
-    name: "sharding/sorting",
-    title,
-    facts: {
-      counters: countersIn(world),
-      isHashed: world.settings.parameters["placement"] === "hash",
-      parcels: keys.map((key) => ({
-        key,
-        slot: slotOf(key, world.settings),
-        owner: ownerOf(key, world),
-      })),
-    },
-  }));
+/** Follows these keys to their slots and their shards. */
+const sortingOf = (keys: readonly number[], world: World): Sorting => ({
+  counters: countersIn(world),
+  isHashed: world.settings.parameters["placement"] === "hash",
+  parcels: keys.map((key) => ({
+    key,
+    slot: slotOf(key, world.settings),
+    owner: ownerOf(key, world),
+  })),
+});
 
-export const hashing = sortingOf("hashing", "Three neighbors part ways", [781, 782, 783]);
-export const scan = sortingOf(
-  "scan",
-  `Who has packages ${SCANNED[0]} to ${SCANNED.at(-1)}?`,
-  SCANNED,
-);
+export const hashing = figureMetric("hashing", (world): Illustration<Sorting> => ({
+  type: "illustration",
+  name: "sharding/sorting",
+  title: "Three neighbors part ways",
+  facts: sortingOf([781, 782, 783], world),
+}));
+
+export const scan = figureMetric("scan", (world): Illustration<Sorting> => ({
+  type: "illustration",
+  name: "sharding/scan",
+  title: `Who has packages ${SCANNED[0]} to ${SCANNED.at(-1)}?`,
+  facts: sortingOf(SCANNED, world),
+}));
 
 export interface Joining {
   /** The index of each box's shard, before and after a shard is added. */

@@ -77,8 +77,8 @@ function Picture({ facts: { sizes, limit }, width, height }: PictureProps<Ceilin
             );
           })}
           <Chip
-            // A rack that nearly touches the limit has its label above the line.
-            y={-size - unit * ((limit - worth) * unit > 2 * size ? worth : limit)}
+            // A rack that nearly touches the limit carries its label, which then stays below the line.
+            y={((limit - worth) * unit > 2 * size ? -size : size) - unit * worth}
             text={worth.toFixed(1)}
             hue="orange"
             look="solid"

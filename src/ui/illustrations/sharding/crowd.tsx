@@ -124,7 +124,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Crowd>) {
             {percent === 0 && <Emblem name="zzz" y={(floor + height) / 2} size={1.3 * step} />}
             <At y={floor + (!isWide ? 22 : chart > 0 ? 33 : 27)}>
               {isPlanning ? (
-                <Attractions map={facts.map} id={id} width={0.78 * track} />
+                <Attractions map={facts.map} id={id} width={0.78 * track} size={counter.size} />
               ) : (
                 <Visitors
                   shard={id}

@@ -1,10 +1,12 @@
 /** A hall in which every shard fills up with its load, and a closer look at the line of the busiest one. */
+import { useState } from "react";
 import type { Hall } from "../../../protocols/sharding/crowds.ts";
 import {
   At,
   Bubble,
   Chip,
   EDGE,
+  color,
   Emblem,
   Explained,
   Handle,
@@ -19,20 +21,25 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Button } from "../kit/Button.tsx";
 import { Awning, Booth, Card, extraLook, hueOfShard, Room } from "./parts/Booth.tsx";
-import { isJammed } from "./parts/loads.ts";
+import { isJammed, pouredTogether } from "./parts/loads.ts";
 import { PandaFace } from "./parts/Panda.tsx";
 
 /** A clerk dozes off below this fraction of a full load. */
 const IDLE = 0.2;
+const POURING = "y var(--calm), height var(--calm)";
 /** A panda's ears stay black in both themes. */
 const EARS = `light-dark(${EDGE}, ${SURFACE})`;
+
+const columnsFor = (shards: Hall["shards"]): number => (shards.length > 10 ? 20 : 10);
 
 /** Draws each shard as a gauge under an awning, with a panda in those that have one. The fans' reads are on top. */
 function Counters({
   shards,
   fans,
   isStuck,
+  isPoured,
   width,
   height,
 }: {
@@ -40,10 +47,12 @@ function Counters({
   /** The fraction of a full load that goes to one copy of the panda. */
   readonly fans: number;
   readonly isStuck: boolean;
+  /** Whether the shards show the poured work, in which case the full ones are counted. */
+  readonly isPoured: boolean;
   readonly width: number;
   readonly height: number;
 }) {
-  const columns = shards.length > 10 ? 20 : 10;
+  const columns = columnsFor(shards);
   const rows = Math.ceil(shards.length / columns);
   const step = width / columns;
   const tall = height / rows;
@@ -51,6 +60,8 @@ function Counters({
   const [floor, room] = [tall - 4, tall - 4 - awning];
   return shards.map(({ id, hasPanda, load }, i) => {
     const hue = hueOfShard(hasPanda ? "s2" : "s1");
+    // A phone’s hundred booths are too small for numbers.
+    const isCounted = rows === 1 ? load >= 0.05 : load === 1 && step > 30;
     const box = { x: -0.4 * step, width: 0.8 * step };
     return (
       <At key={id} x={step * ((i % columns) + 0.5)} y={tall * Math.floor(i / columns)}>
@@ -59,7 +70,10 @@ function Counters({
           {...box}
           y={floor - load * room}
           height={load * room}
-          style={{ fill: tint(hueOfShard("s1"), rows > 1 ? 0.7 : 0.45) }}
+          style={{
+            fill: tint(hueOfShard("s1"), rows > 1 && !isPoured ? 0.7 : 0.45),
+            transition: POURING,
+          }}
         />
         {hasPanda && (
           <rect
@@ -83,27 +97,37 @@ function Counters({
             as="Hot key: the panda’s row, which its fans line up to read"
             forChild="Panda: this clerk has the panda’s card"
           >
-            <Emblem name="panda" y={floor - 0.4 * step} size={0.72 * step} />
+            <At y={floor - 0.4 * step}>
+              <PandaFace size={0.72 * step} isCrying={isStuck && rows === 1} />
+            </At>
           </Explained>
         ) : (
           rows === 1 && (
             <Person
               look={extraLook(i)}
-              mood={load > 0.9 ? "worried" : load < IDLE ? "asleep" : "happy"}
+              mood={load > 0.9 && !isPoured ? "worried" : load < IDLE ? "asleep" : "happy"}
               shirt={hue}
               y={floor - 0.36 * step}
               size={0.7 * step}
             />
           )
         )}
+        {isPoured && isCounted && (
+          <Text
+            y={awning + (rows === 1 ? 0.2 : 0.5) * room}
+            text={load === 1 ? String(i + 1) : (i + load).toFixed(1)}
+            size={Math.max(13, 0.36 * step)}
+            weight={800}
+          />
+        )}
         {hasPanda && isStuck && (
           <Mark kind="alert" y={awning / 2} size={Math.max(16, 0.45 * step)} />
         )}
-        {hasPanda && step > 50 && fans > 0.2 && (
+        {hasPanda && rows === 1 && fans > 0.2 && (
           <Text
             y={awning + 10 + (Math.min(fans, 0.7) * room) / 2}
             text="fans"
-            size={16}
+            size={step > 50 ? 16 : 13}
             weight={800}
           />
         )}
@@ -197,27 +221,60 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
   const isSalted = holders.length > 1;
   const isStuck = isJammed(facts);
   const outcome = isStuck ? "bad" : isSalted ? "good" : undefined;
+  // Pouring is undone when the lesson moves on to another cluster.
+  const cluster = `${facts.shards.length} ${isSalted}`;
+  const [pouredCluster, setPouredCluster] = useState<string | null>(null);
+  const poured = pouredCluster === cluster && !isForChild ? pouredTogether(facts) : null;
+  const action = poured ? "Put it back" : "Pour together";
+  const top = isWide || isForChild ? 40 : 66;
+  const columns = columnsFor(facts.shards);
+  const busiest = facts.shards.findIndex((one) => one.id === id);
+  const [across, down] = [
+    (width - 20) / columns,
+    (wall - top - 2) / Math.ceil(facts.shards.length / columns),
+  ];
   const others = Number(Math.max(0, percent - hot).toFixed(decimals));
   return (
     <>
       <Room width={width} height={height} floor={wall - 8} outcome={outcome} />
       <Chip
-        x={width / 2}
+        x={isWide && !isForChild ? 0.42 * width : width / 2}
         y={19}
         hue={outcome ?? "gray"}
         look={outcome ? "solid" : "soft"}
         text={isForChild ? `${facts.shards.length} shards` : summary(facts)}
         size={size + 2}
       />
-      <At x={10} y={38}>
+      {!isForChild && facts.worth !== null && (
+        <At x={isWide ? width - 82 : width / 2} y={isWide ? 20 : 49}>
+          <Button
+            label={action}
+            width={isWide ? 140 : 124}
+            height={isWide ? 30 : 26}
+            onPress={() => setPouredCluster(poured ? null : cluster)}
+          >
+            <Text text={action} hue="blue" size={isWide ? 16 : 13} />
+          </Button>
+        </At>
+      )}
+      <At x={10} y={top}>
         <Counters
-          shards={facts.shards}
+          shards={poured ?? facts.shards}
           fans={hot / (percent || 1)}
           isStuck={isStuck}
+          isPoured={poured !== null}
           width={width - 20}
-          height={wall - 40}
+          height={wall - top - 2}
         />
       </At>
+      {isStuck && !poured && (
+        // This line shows that the booth below is a close-up of one above.
+        <path
+          d={`M${10 + across * ((busiest % columns) + 0.5)} ${top + down * (Math.floor(busiest / columns) + 1) - 4} V${wall + 1} H${8 + booth / 2} v14`}
+          strokeWidth={3}
+          style={{ fill: "none", stroke: color("bad") }}
+        />
+      )}
       <At y={wall + 10}>
         <Booth
           id={hasPanda ? "s2" : "s1"}
@@ -233,7 +290,7 @@ function Picture({ facts, width, height }: PictureProps<Hall>) {
             </At>
           ) : (
             <Person
-              look={extraLook(facts.shards.findIndex((one) => one.id === id))}
+              look={extraLook(busiest)}
               mood="worried"
               shirt={hueOfShard("s1")}
               y={track - 53 - 0.3 * booth}

@@ -68,6 +68,8 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
       {facts.counters.map((counter, i) => {
         const { id, rows, list } = counter;
         const isAsked = asked.includes(id);
+        const alice = [width / 2 + (i - 1.5) * (isWrite ? 14 : 24), 0.8 * height] as const;
+        const shard = [track * (i + 0.5), booth + 18] as const;
         const isListUsed = isWrite || list?.city === facts.city;
         return (
           <g key={id}>
@@ -153,12 +155,12 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
             )}
             {isAsked && hasArrows && (
               <Arrow
-                from={[width / 2 + (i - 1.5) * 14, 0.8 * height]}
-                to={[track * (i + 0.5), booth + 18]}
+                from={isWrite ? alice : shard}
+                to={isWrite ? shard : alice}
                 hue={hueOfShard(id)}
                 width={3.5}
-                label={isWrite ? changeAt(counter, facts) : undefined}
-                labelAt={0.55}
+                label={isWrite ? changeAt(counter, facts) : list?.keys.join(", ") || "none"}
+                labelAt={isWrite ? 0.55 : 0.4}
               />
             )}
           </g>
@@ -177,6 +179,9 @@ function Picture({ facts: before, width, height }: PictureProps<Indexes>) {
             <Diner facts={facts} size={size} />
           </At>
           <At x={0.83 * width} y={0.85 * height}>
+            {left === 0 && !dinnerIn(facts).isConsistent && (
+              <Text y={-30} text="No writes left" hue="bad" size={size} />
+            )}
             {left > 0 ? (
               <Text text={`${left} write${left > 1 ? "s" : ""} left`} size={size + 3} />
             ) : (

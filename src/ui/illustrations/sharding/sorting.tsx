@@ -13,25 +13,11 @@ import {
 } from "../kit/index.ts";
 import { Booth, hueOfShard, Card, Ranges, Room } from "./parts/Booth.tsx";
 
-function Picture({
-  facts: { counters, parcels, isHashed },
-  width,
-  height,
-  messages,
-}: PictureProps<Sorting>) {
+function Picture({ facts: { counters, parcels, isHashed }, width, height }: PictureProps<Sorting>) {
   const isWide = width > 500;
   const [belt, mixer, slots, top] = [0.17 * height, 0.29 * height, 0.41 * height, 0.66 * height];
   const [box, size] = isWide ? [70, 20] : [44, 14];
   const track = width / 4;
-  // In a scan, all the keys on one shard share a request.
-  const isScan = parcels.length > counters.length;
-  const owners = counters
-    .map(({ id }) => id)
-    .filter((id) => parcels.some(({ owner }) => owner === id));
-  const isScattered = isScan && owners.length > 1;
-  /** Returns how far the scan's request to a shard has come, from 0 to 1. */
-  const progressTo = (id: string) =>
-    messages.find(({ from, to }) => isScan && from === "web" && to === id)?.progress ?? 1;
   return (
     <>
       <Room width={width} height={height} floor={height - 40} />
@@ -54,23 +40,18 @@ function Picture({
         const x = (width * (i + 1)) / (parcels.length + 1);
         const hue = hueOfShard(owner);
         const target =
-          track * (counters.findIndex(({ id }) => id === owner) + 0.5) +
-          (x - width / 2) / (isScan && isHashed ? 14 : 7);
+          track * (counters.findIndex(({ id }) => id === owner) + 0.5) + (x - width / 2) / 7;
         return (
           <g key={key}>
             <At x={x} y={belt - 0.36 * box}>
               <Card text={String(key)} width={box} height={0.7 * box} size={size} />
-              {String(key) === "420" && (
-                <Emblem name="panda" x={-0.62 * box} y={0.1 * box} size={0.55 * box} />
-              )}
             </At>
             {isHashed && <Arrow from={[x, belt + 18]} to={[x, slots - 14]} />}
             <Arrow
               from={[x, isHashed ? slots + 10 : belt + 20]}
-              to={[target, top - (isScan ? 36 : 6)]}
+              to={[target, top - 6]}
               hue={hue}
               width={3.5}
-              progress={0.2 + 0.8 * progressTo(owner)}
             />
             {isHashed && (
               <Chip
@@ -103,7 +84,7 @@ function Picture({
         </At>
       )}
       {counters.map((counter, i) => {
-        const isAsked = owners.includes(counter.id) && progressTo(counter.id) === 1;
+        const isUsed = parcels.some(({ owner }) => owner === counter.id);
         return (
           <Booth
             key={counter.id}
@@ -112,17 +93,8 @@ function Picture({
             y={top}
             width={track - (isWide ? 16 : 4)}
             height={height - top - 14}
-            mood={!isAsked ? "asleep" : isScattered ? "worried" : "happy"}
+            mood={isUsed ? "happy" : "asleep"}
           >
-            {isScan && isAsked && (
-              <Chip
-                y={-48}
-                text={isScattered ? `request ${owners.indexOf(counter.id) + 1}` : "1 request"}
-                hue={isScattered ? "warning" : "good"}
-                look="solid"
-                size={isWide ? 16 : 13}
-              />
-            )}
             <Text y={12} text={isHashed ? "hashes" : "keys"} size={13} hue="gray" />
             <At y={20}>
               <Ranges counter={counter} size={isWide ? 16 : 13} step={isWide ? 29 : 21} />

@@ -106,10 +106,21 @@ export function Cuts({ map, width, height }: MapProps & { readonly height: numbe
   );
 }
 
-/** Draws the popular keys that a shard owns, downward from the origin. */
-export function Attractions({ map, id, width }: MapProps & { readonly id: string }) {
+/** The number of keys that one box stands for. */
+const PER_BOX = 100;
+
+/** Draws the popular keys that a shard owns, and then its ordinary keys, downward from the origin. */
+export function Attractions({
+  map,
+  id,
+  width,
+  size,
+}: MapProps & { readonly id: string; readonly size: number }) {
   const pandas = usePandas();
   const own = (keys: readonly number[]) => keys.filter((key) => ownerOf(map, key) === id);
+  const boxes = size / PER_BOX;
+  const box = width / 5;
+  const count = Math.ceil(boxes);
   return (
     <>
       <g opacity={pandas.length > 0 ? MELTED : 1}>
@@ -129,8 +140,18 @@ export function Attractions({ map, id, width }: MapProps & { readonly id: string
           <Emblem
             name="panda"
             x={(((i % 5) - 2) * width) / 5}
-            y={(i < 5 ? 0.46 : 0.68) * width}
+            y={(i < 5 ? 0.66 : 0.88) * width}
             size={width / 5}
+          />
+        </Explained>
+      ))}
+      {Array.from({ length: count }, (_, i) => (
+        <Explained key={i} as={boxes - i >= 1 && "Box: 100 keys (a smaller box holds fewer)"}>
+          <Emblem
+            name="package"
+            x={(i - (count - 1) / 2) * Math.min(box, width / count)}
+            y={0.4 * width}
+            size={box * Math.sqrt(Math.min(1, boxes - i))}
           />
         </Explained>
       ))}

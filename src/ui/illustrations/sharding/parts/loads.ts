@@ -17,3 +17,13 @@ export const isJammed = ({ shards, worth }: Hall): boolean =>
   shards.filter(({ hasPanda }) => hasPanda).length === 1 &&
   worth !== null &&
   worth < EFFICIENT * shards.length;
+
+/** Returns the shards as they would be if all their work filled as few of them as possible, or null before it's known. */
+export const pouredTogether = ({ shards, worth }: Hall): Hall["shards"] | null =>
+  worth === null
+    ? null
+    : shards.map(({ id }, i) => ({
+        id,
+        hasPanda: false,
+        load: Math.min(1, Math.max(0, worth - i)),
+      }));
