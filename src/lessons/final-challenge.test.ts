@@ -67,6 +67,7 @@ test.each([
   ["`gold 0.24 s`", "`gold 0.30 s`", "A plan beats gold."],
   ["at-most 0.45", "at-most 9", "No plan fails in “The holiday rush.”"],
   ["at-most 0.45", "at-most 9", "6 of 6 plans clear “The holiday rush” unchanged."],
+  ["at 2.9s crash n3", "at 2.9s heal", "5 of 8 plans clear “The storm” unchanged."],
   ["`from round 2`", "`from round 4`", "0 of the 10 available plans clear “The holiday rush.”"],
   ["- [x] _1_ `do set w 1`", "- [x] _1_ `do set w 5`", "The initial plan passes the first round."],
   ["strict-quorum off", "strict-quorum on", "“Who counts” never matters by round 3."],

@@ -169,8 +169,7 @@ export function findFlaws(challenge: FinalChallenge, trials: readonly Trial[]): 
     const clearing = available.filter((trial) => clears(trial, i)).length;
     const isFair = clearing > 0 && clearing <= MAX_SHARE.clearing * available.length;
     require(isFair, `${clearing} of the ${available.length} available plans clear “${title}.”`);
-    // An unchanged plan may pass the last round, because there's still a better medal to try for.
-    if (i > 0 && i < rounds.length - 1) {
+    if (i > 0) {
       const before = availableIn(challenge, trials, i - 1).filter((trial) => clears(trial, i - 1));
       const carried = before.filter((trial) => clears(trial, i)).length;
       const flaw = `${carried} of ${before.length} plans clear “${title}” unchanged.`;
