@@ -63,12 +63,6 @@ export type Evidence = Readonly<
   | (Tally & { type: "sampled"; kept: number })
   | { type: "counts"; counter: "calls" | "errors"; counts: readonly number[] }
   | { type: "logs"; lines: readonly (Tag & { service: NodeId; text: string; isCause: boolean })[] }
-  | {
-      type: "pieces";
-      traces: readonly (Tag & { tracks: readonly Track[] })[];
-      /** The spans that are still on their way. */
-      incoming: readonly (Tag & { service: NodeId })[];
-    }
 >;
 
 /** The way from a caller to the service that it calls. */
@@ -99,6 +93,16 @@ export interface Shop {
   readonly roads?: readonly Road[];
   /** What each busy service is doing, if the picture follows a single order. */
   readonly activities?: Readonly<Record<NodeId, Activity>>;
+}
+
+/** How the collector sorted the latest spans into traces. */
+export interface Pieces {
+  readonly services: Shop["services"];
+  readonly evidence: {
+    readonly traces: readonly (Tag & { tracks: readonly Track[] })[];
+    /** The spans that are still on their way. */
+    readonly incoming: readonly (Tag & { service: NodeId })[];
+  };
 }
 
 /** The lengths of the two spans that Web waits for, in milliseconds. */
@@ -219,8 +223,7 @@ const countsOf =
 
 export const tagOf = (trace: number): Tag => ({ id: formatId(trace), ink: traceInk(trace) });
 
-const piecesOf = (ops: Collector, world: World): Evidence => ({
-  type: "pieces",
+const piecesOf = (ops: Collector, world: World): Pieces["evidence"] => ({
   incoming: spansInFlight(world)
     .slice(0, SERVICES.length)
     .map(({ trace, service }) => ({ ...tagOf(trace), service })),
@@ -335,7 +338,12 @@ export const pictures = [
         isCause: text === logTexts.bug,
       })),
   })),
-  shopWith("pieces", "Spans in the latest traces", piecesOf),
+  panel("pieces", (ops, world): Illustration<Pieces> => ({
+    type: "illustration",
+    name: "observability/pieces",
+    title: "Spans in the latest traces",
+    facts: { services, evidence: piecesOf(ops, world) },
+  })),
   shopWith("last-case", "Who did it?", pinnedTraceOf, withRate),
   shopWith("roads", "How long does each call travel?", timelinesOf(["bad"], true), withRoads),
 ];

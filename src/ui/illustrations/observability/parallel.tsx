@@ -7,6 +7,7 @@ import {
   color,
   Emblem,
   ExampleTag,
+  Head,
   Person,
   SCENERY,
   Text,
@@ -17,24 +18,32 @@ import {
 import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { GOAL, SPEEDUPS, speedUp, type Owners } from "./parts/speedups.ts";
+import { lookOf } from "./parts/workers.ts";
 
 interface BarProps {
   readonly label: string;
   readonly chain: string;
-  readonly emblem: string;
+  readonly id: string;
   readonly length: number;
   readonly oldLength: number;
   readonly isCritical: boolean;
+  readonly isLate: boolean;
   readonly size: number;
 }
 
-function Bar({ label, chain, emblem, length, oldLength, isCritical, size }: BarProps) {
+function Bar({ label, chain, id, length, oldLength, isCritical, isLate, size }: BarProps) {
   const bar = { y: -1.2 * size, height: 2.4 * size, rx: 6, strokeWidth: 2 };
   const critical = size > 14 ? `critical path: ${chain}` : "critical path";
   const hue = isCritical ? "orange" : "blue";
   return (
     <>
-      <Emblem name={emblem} x={-1.8 * size} size={2.4 * size} />
+      <Head
+        id={id}
+        look={lookOf(id)}
+        mood={isLate ? "worried" : "happy"}
+        x={-1.8 * size}
+        size={2.4 * size}
+      />
       <Text x={8} y={-2 * size} anchor="start" text={label} size={size} />
       <rect
         {...bar}
@@ -59,8 +68,8 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
   const scale = (width - left - 28) / Math.max(facts.cart, facts.pay, GOAL);
   const times = speedUp(facts, owners);
   const rows = [
-    { id: "cart", chain: "cart → db", emblem: "shopping-cart", y: 0.61 * height },
-    { id: "pay", chain: "pay → bank", emblem: "credit-card", y: 0.84 * height },
+    { id: "cart", chain: "cart → db", y: 0.61 * height },
+    { id: "pay", chain: "pay → bank", y: 0.84 * height },
   ] as const;
   const wait = Math.max(times.cart, times.pay);
   const isWon = wait <= GOAL;
@@ -78,7 +87,13 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
         style={{ stroke: color("gray") }}
       />
       <At x={left} y={webY}>
-        <Emblem name="globe-with-meridians" x={-1.8 * size} size={2.2 * size} />
+        <Head
+          id="web"
+          look={lookOf("web")}
+          mood={isWon ? "happy" : "waiting"}
+          x={-1.8 * size}
+          size={2.4 * size}
+        />
         <rect
           y={-0.85 * size}
           width={wait * scale}
@@ -104,12 +119,13 @@ function Picture({ facts, width, height }: PictureProps<Calls>) {
         />
         {isWon && <Emblem name="party-popper" x={1.7 * size} y={1.4 * size} size={2 * size} />}
       </At>
-      {rows.map(({ id, chain, emblem, y }) => (
+      {rows.map(({ id, chain, y }) => (
         <At key={id} x={left} y={y}>
           <Bar
             label={`${id}: ${times[id]} ms`}
             chain={chain}
-            emblem={emblem}
+            id={id}
+            isLate={times[id] > GOAL}
             length={times[id] * scale}
             oldLength={facts[id] * scale}
             isCritical={times[id] === wait}

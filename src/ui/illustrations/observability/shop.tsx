@@ -18,7 +18,6 @@ import {
 } from "../kit/index.ts";
 import { Floor } from "./parts/Floor.tsx";
 import { Hat } from "./parts/Hat.tsx";
-import { Incoming } from "./parts/Incoming.tsx";
 import { Budget, Errors, Logs } from "./parts/Metrics.tsx";
 import { Notes } from "./parts/Notes.tsx";
 import { Paper } from "./parts/Paper.tsx";
@@ -27,7 +26,7 @@ import { Roads } from "./parts/Roads.tsx";
 import { Sampled } from "./parts/Sampled.tsx";
 import { Sampler } from "./parts/Sampler.tsx";
 import { describeScheme, Scheme } from "./parts/Scheme.tsx";
-import { Pieces, Timelines } from "./parts/Traces.tsx";
+import { Timelines } from "./parts/Traces.tsx";
 
 const MARGIN = 8;
 /** The height of the sampling rate, under the evidence. */
@@ -36,7 +35,6 @@ const SAMPLER = 26;
 /** Draws the cork board with the evidence. */
 function Board({
   facts: { evidence, services, rate, buggy, rolledBack },
-  messages,
   deciding,
   width,
   height,
@@ -84,12 +82,6 @@ function Board({
             showsGaps={hasDecided}
           />
         )}
-        {evidence.type === "pieces" &&
-          (evidence.traces.length === 0 && evidence.incoming.length > 0 ? (
-            <Incoming {...sheet} evidence={evidence} messages={messages} />
-          ) : (
-            <Pieces {...sheet} evidence={evidence} />
-          ))}
         {evidence.type === "budget" && <Budget {...sheet} evidence={evidence} />}
         {evidence.type === "sampled" && <Sampled {...sheet} evidence={evidence} />}
         {evidence.type === "counts" &&
@@ -196,7 +188,7 @@ function Office({ floor, isWide, isAlerting, hasBadOrders, isLab }: OfficeProps)
 function Picture(props: PictureProps<Shop>) {
   const { facts, messages, width, height } = props;
   const { nodeOf } = useEnvironment();
-  if (height < 250 || (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1))
+  if (facts.evidence.type === "timelines" && facts.evidence.timelines.length > 1)
     return <Board {...props} />;
   const isWide = width > 500;
   const { evidence } = facts;
@@ -274,8 +266,6 @@ function summarize(evidence: Evidence, services: Shop["services"]): string {
         evidence.lines.map(({ id, service, text }) => `${id} ${service}: ${text}.`).join(" ") ||
         "The log is empty."
       );
-    case "pieces":
-      return `Spans per trace: ${evidence.traces.map((trace) => trace.tracks.length).join(", ") || "none"}.`;
   }
 }
 
@@ -283,9 +273,6 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 180],
-    [360, 170],
-    [360, 125],
   ],
   describe: ({ facts, plan }) =>
     plan ? describeScheme(plan) : summarize(facts.evidence, facts.services),

@@ -204,6 +204,7 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
   const half = isWide ? 52 : 36;
 
   const hasTags = evidence.type === "notes" && evidence.hasTags;
+  const carried = !isWide && hasTags && evidence.tracks.length === services.length && evidence.tag;
   const isFixed = facts.buggy !== null && facts.rolledBack === facts.buggy;
   const hasIncident = !isLab && !isFixed && nodeOf("ops")?.stateName === "alerting";
   // A scene fast-forwards through its traffic, so a reaction to each order would flicker.
@@ -280,6 +281,20 @@ export function Floor({ facts, messages, isDeciding, width, height, boardX }: Fl
           const [x, y] = along(startOf(a, b), [at(b)[0] - half, at(b)[1] + 10], 0.5);
           return <Emblem key={b} name="snail" x={x} y={y - 20} size={30} />;
         })}
+      {/* A narrow link has no room for a label, so the trace ID goes beside it. */}
+      {carried &&
+        pairs
+          .slice(customers.length)
+          .map(([a, b]) => (
+            <Chip
+              key={b}
+              x={at(b)[0] - half - (a === "web" ? 31 : 21)}
+              y={at(b)[1] + (a === "web" ? 10 : -6)}
+              text={carried.id}
+              hue={hueOf(carried.ink)}
+              size={13}
+            />
+          ))}
       {pairs.filter(isFailing).map(([a, b]) => (
         <Explained key={b} as="Red arrow: an error spreads to the caller">
           <Arrow from={[at(b)[0] - half, at(b)[1] + 10]} to={startOf(a, b)} hue="bad" width={5} />

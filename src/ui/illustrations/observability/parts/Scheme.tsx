@@ -1,7 +1,18 @@
 /** The final challenge's plan: how long two callers will wait, compared with their timeouts. */
-import { At, color, EDGE, Emblem, Handle, Text, tint, useEnvironment } from "../../kit/index.ts";
+import {
+  At,
+  color,
+  EDGE,
+  Emblem,
+  Handle,
+  Head,
+  Text,
+  tint,
+  useEnvironment,
+} from "../../kit/index.ts";
 import { delayOf, DELAYS } from "./delays.ts";
 import { Paper } from "./Paper.tsx";
+import { lookOf } from "./workers.ts";
 
 /**
  * How long each call normally takes, and when its caller gives up, in seconds. The usual times are
@@ -38,7 +49,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
               x={16}
               y={-1.9 * size}
               anchor="start"
-              text={`With a ${delayOf(id, plan)} s delay, ${id} answers in ${end.toFixed(1)} s`}
+              text={`${id} answers in ${end.toFixed(1)} s${end > timeout ? ": too late!" : ""}`}
               size={size}
             />
             <rect
@@ -54,7 +65,7 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
               style={{ fill: tint("gray", 0.25), stroke: EDGE }}
             />
             {start > 1 && (
-              <Text x={xOf(start / 2) - 4} text={size > 13 ? "Bank’s delay" : "bank"} size={13} />
+              <Text x={xOf(start / 2) - 4} text={size > 13 ? "waits for bank" : "bank"} size={13} />
             )}
             {end > start && <Emblem name="snail" x={xOf(start) + 1.2 * size} size={1.7 * size} />}
             <path
@@ -69,6 +80,14 @@ export function Scheme({ width, height }: { readonly width: number; readonly hei
               text={`${caller} gives up at ${timeout} s`}
               size={Math.min(size, 14)}
               hue={hue}
+            />
+            <Head
+              id={caller}
+              look={lookOf(caller)}
+              mood={end > timeout ? "sad" : "waiting"}
+              x={xOf(timeout) - size - 2}
+              y={1.75 * size + 2}
+              size={1.4 * size}
             />
             <Handle setting={`${id}-delay`} at={(option) => [xOf(start + DELAYS[option]!), 0]} />
           </At>

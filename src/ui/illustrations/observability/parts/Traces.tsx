@@ -1,13 +1,11 @@
-/** The evidence from traces: loose reports, waterfalls, and the spans that each trace has. */
+/** The evidence from traces, drawn as waterfalls. */
 import type { Track, Timeline } from "../../../../protocols/observability/evidence.ts";
 import {
   At,
-  Chip,
   color,
   Emblem,
   Explained,
   FAINT,
-  hueOf,
   Mark,
   shade,
   SURFACE,
@@ -324,60 +322,6 @@ export function Timelines({
           explainsIds={!isLab && timelines.every(({ kind }) => kind === "good")}
         />
       )}
-    </At>
-  ));
-}
-
-/** Draws each trace as a small waterfall, in which a missing span is a dotted line. */
-export function Pieces({ evidence: { traces }, services, width, height }: SheetProps<"pieces">) {
-  const step = width / Math.max(1, traces.length);
-  const { isForChild } = useEnvironment();
-  const row = (height - 52) / services.length;
-  const icon = Math.min(20, row);
-  const ends = traces.flatMap(({ tracks }) => tracks.flatMap(({ spans }) => spans.flat()));
-  const scale = (step - icon - 20) / Math.max(600, ...ends);
-  return traces.map(({ id, ink, tracks }, i) => (
-    <At key={id} x={i * step + 2}>
-      <Paper width={step - 4} height={height} />
-      <Chip x={step / 2 - 2} y={18} text={id} hue={hueOf(ink)} size={13} />
-      {services.map((service, n) => {
-        const spans = tracks.find((one) => one.service === service.id)?.spans;
-        return (
-          <At key={service.id} x={icon + 9} y={31 + row * (n + 0.5)}>
-            {spans && <Emblem name={service.emblem} x={-icon / 2 - 4} size={icon} />}
-            {!spans && (
-              <Explained
-                as="Missing span: this trace has nothing from that service"
-                forChild="Dotted line: a missing note"
-              >
-                <path
-                  d={`M${-icon} 0 H${step - icon - 22}`}
-                  strokeWidth={2}
-                  strokeDasharray="1 6"
-                  style={{ stroke: FAINT }}
-                />
-              </Explained>
-            )}
-            {spans?.map(([from, to]) => (
-              <rect
-                key={from}
-                x={from * scale}
-                y={-0.36 * row}
-                width={Math.max(3, (to - from) * scale)}
-                height={0.72 * row}
-                rx={2}
-                style={{ fill: color(hueOf(ink)) }}
-              />
-            ))}
-          </At>
-        );
-      })}
-      <Text
-        x={step / 2 - 2}
-        y={height - 11}
-        text={`${tracks.length} of ${services.length}${step > 100 && !isForChild ? " spans" : ""}`}
-        hue={tracks.length === services.length ? "good" : "bad"}
-      />
     </At>
   ));
 }
