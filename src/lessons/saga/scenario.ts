@@ -26,7 +26,7 @@ import { ORCHESTRATOR, SERVICE } from "../../protocols/saga/messages.ts";
 import { funnel } from "../../protocols/saga/funnel.ts";
 import { examples, race, semanticLock, twoPhase } from "../../protocols/saga/diagrams.ts";
 import { lostUpdate } from "../../protocols/saga/lost-update.ts";
-import { labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
+import { guestBook, labTrips, loggedTrip, trip } from "../../protocols/saga/trip.ts";
 import { sequence, stranded, tally } from "../../protocols/saga/metrics.ts";
 import { orchestrator } from "../../protocols/saga/orchestrator.ts";
 import { invariants, sagaFault } from "../../protocols/saga/invariants.ts";
@@ -184,6 +184,7 @@ export const scenario = lesson({
     sequence,
     trip,
     loggedTrip,
+    guestBook,
     labTrips,
     funnel,
     race,

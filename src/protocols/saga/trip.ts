@@ -32,6 +32,8 @@ export interface Stop {
   readonly refunds: number;
   /** How many of those charges came after the trip's compensation. */
   readonly lateCharges: number;
+  /** How many of her booking requests it has recognized as repeats. */
+  readonly repeats: number;
   readonly hasRefused: boolean;
   /** Whether it has received that trip's compensation. */
   readonly isCompensated: boolean;
@@ -147,6 +149,7 @@ function stopOf(id: NodeId, price: number, entries: Entries, world: World): Stop
     charges: count("booked"),
     refunds: count("cancelled"),
     lateCharges: undoneAt < 0 ? 0 : countOf(entries.slice(undoneAt), id, "booked"),
+    repeats: count("repeated"),
     hasRefused: count("refused") > 0,
     isCompensated: undoneAt >= 0,
     ignored: last === "repeated" || last === "too-late" ? last : null,
@@ -227,6 +230,23 @@ export const loggedTrip: VisualMetric<Entries> = {
         ? stops.map(({ id }) => `${id} done`)
         : [...earlier.map((id) => `${id} done`), current];
     return { ...picture, facts: { ...picture.facts, entries } };
+  },
+};
+
+/** Draws only the hotel's part of the same trip. */
+export const guestBook: VisualMetric<Entries> = {
+  ...trip,
+  id: "guest-book",
+  read: () => [],
+  figure(state, world): Illustration<Stop> | null {
+    const hotel = (trip.figure!(state, world) as Illustration<Agency>).facts.stops[1];
+    if (!hotel) return null;
+    return {
+      type: "illustration",
+      name: "saga/guestbook",
+      title: "The hotel’s guest book",
+      facts: hotel,
+    };
   },
 };
 

@@ -179,6 +179,27 @@ function Letter(props: PictureProps<Agency>) {
   );
 }
 
+/** Marks the step that the agent repeated after its restart, once the service's own remark is gone. */
+function Repeats(props: PictureProps<Agency>) {
+  const { xOf, ground, isNarrow } = layoutOf(props);
+  return props.facts.stops.map(
+    ({ id, repeats, charges, ignored }, i) =>
+      repeats === 1 &&
+      charges === 1 &&
+      !ignored && (
+        <Chip
+          key={id}
+          x={xOf(i)}
+          y={ground + (isNarrow ? 33 : 37)}
+          text="asked twice, booked once"
+          hue="good"
+          look="solid"
+          size={isNarrow ? 13 : 15}
+        />
+      ),
+  );
+}
+
 function Picture(props: PictureProps<Agency>) {
   const { facts, deciding } = props;
   const { isFull, isPair, hasRoad } = layoutOf(props);
@@ -206,6 +227,7 @@ function Picture(props: PictureProps<Agency>) {
         )}
       {hasRoad &&
         facts.stops.map(({ id }, index) => <Progress key={id} index={index} {...props} />)}
+      {Paper === Log && <Repeats {...props} />}
       <Letter {...props} />
     </>
   );

@@ -100,7 +100,7 @@ function Message({ letter, ...props }: PictureProps<Race> & { readonly letter: L
           />
         </At>
       )}
-      {type === "Cancel" && (
+      {type === "Cancel" && ended === null && (
         <Bubble x={xOf(sent)} y={top - 38} text="No answer. I give up." size={isNarrow ? 13 : 18} />
       )}
       {isConfirmation(letter) && (

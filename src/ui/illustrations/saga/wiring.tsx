@@ -21,7 +21,7 @@ import { Booking } from "./parts/Bookings.tsx";
 import { PARTIES, reactionTo, rippleOf, type Service, type Wiring } from "./parts/ripple.ts";
 import { Land } from "./parts/Scenery.tsx";
 
-/** Each row holds one service's event. The rows are alphabetical, so that they don't give away the order, and numbers show when each event happens. */
+/** Each row holds one service's event. The rows are alphabetical, so that they don't give away the order, until the solution sorts them. */
 const ROWS: readonly Service[] = ["car", "flight", "hotel"];
 const EVENTS = { flight: "Flight canceled", hotel: "Hotel canceled", car: "Car refused" };
 const NAMES = ["Alice", "Flight", "Hotel", "Car"];
@@ -88,7 +88,7 @@ function Picture({ width, height }: PictureProps<null>) {
         const turn = chain.indexOf(id);
         const hue = turn < 0 ? "gray" : "blue";
         return (
-          <At key={id} y={yOf(row)}>
+          <At key={id} y={yOf(isSolved ? turn : row)}>
             {from !== to && (
               <Arrow
                 from={[xOf(from), 0]}
