@@ -81,24 +81,29 @@ function Picture({ width, height }: PictureProps<null>) {
             mistake ??
             (isWon
               ? `All ${GOAL}! That’s the most\nthat a minute allows.`
-              : `${sent} of ${GOAL} sent.\nTokens left: ${tokens}`)
+              : `Tokens left: ${tokens}`)
           }
           hue={mistake ? "bad" : "good"}
         />
       </g>
       <At x={width / 2} y={206}>
         {Array.from({ length: GOAL }, (_, i) => (
-          <At key={i} x={44 * (i - 2.5) + (i < SIZE ? -12 : 12)} opacity={i < sent ? 1 : 0.2}>
+          <At
+            key={i}
+            x={44 * (i - 2.5) + (isWon ? (i < SIZE ? -12 : 12) : 0)}
+            opacity={i < sent ? 1 : 0.2}
+          >
             <Emblem name="admission-tickets" size={40} />
           </At>
         ))}
-        <Text x={-56} y={28} text={`${isWon ? "b = " : ""}${SIZE} saved`} size={13} />
-        <Text
-          x={100}
-          y={28}
-          text={isWon ? `r · t = ${WAITS} earned` : `${waits} of ${WAITS} earned`}
-          size={13}
-        />
+        {isWon ? (
+          <>
+            <Text x={-56} y={28} text={`b = ${SIZE} saved`} size={13} />
+            <Text x={100} y={28} text={`r · t = ${WAITS} earned`} size={13} />
+          </>
+        ) : (
+          <Text y={28} text={`Requests that got through: ${sent} of ${GOAL}`} size={13} />
+        )}
       </At>
       {moves.map(({ label, next }, i) => (
         <At key={i} x={width / 2 + (isOver ? 0 : 150 * (i - 0.5))} y={272}>

@@ -22,13 +22,16 @@ import { Allowance, Verdicts, VERDICTS } from "./parts/Controls.tsx";
 import { Desk } from "./parts/Desk.tsx";
 import { Gauge } from "./parts/Gauge.tsx";
 import { Marquee } from "./parts/Marquee.tsx";
-import { isBreached, isBuried } from "./parts/outcome.ts";
+import { isBreached, isBuried, remarkOn } from "./parts/outcome.ts";
 import { Stand } from "./parts/Stand.tsx";
+import { Takings } from "./parts/Takings.tsx";
 
 const WIDE = { caller: 56, person: 58, wall: 300, gate: 112, booth: 100, queue: 200, desk: 140 };
 const NARROW = { caller: 32, person: 36, wall: 158, gate: 78, booth: 76, queue: 84, desk: 104 };
 /** The limiters are compared from this time on, in simulated µs, just before the first minute ends. */
 const REMATCH = 59e6;
+/** In the final challenge, only the round in which Bot pays runs between this time and the rematch. */
+const PAYING = 19e6;
 const MOST_REJECTED = 21;
 /** A status that starts with 4 is the gateway doing its job, and one that starts with 5 is a failure. */
 const ERROR_HUES: Readonly<Record<string, Hue>> = { "4": "gray", "5": "bad" };
@@ -67,17 +70,6 @@ function Path({ messages, ...link }: PathProps) {
         })}
     </>
   );
-}
-
-/** Returns what Eve or the bot has to say about how the attack is going. */
-function remarkOn({ booths, gates, limit, limiter, visits, throttled }: Theater): string | null {
-  const { waiting } = booths[1]!;
-  if (visits["eve"]?.status === "200") return "That worked?";
-  if (visits["alice"]?.status === "504") return "Not sorry!";
-  if (waiting > 100) return "All mine!";
-  if (throttled <= 90 || waiting >= 2) return null;
-  // Only a token bucket lets requests trickle in after a burst.
-  return limiter === "bucket" && gates[0]!.forwarded > 1.1 * limit ? "Drip, drip…" : "Foiled!";
 }
 
 /** Returns a service's emblem. The new version sparkles until its failures reveal a bug. */
@@ -164,14 +156,22 @@ function Picture(props: PictureProps<Theater>) {
     }));
     return [...outer, ...inner.filter(({ b }) => !isAside(b))];
   });
-  const remark = box === WIDE && hasDesk && callers.length === 2 && remarkOn(facts);
+  const isPaying = isChallenge === true && props.time > PAYING && props.time < REMATCH;
+  const remark = box === WIDE && hasDesk && callers.length === 2 && remarkOn(facts, isPaying);
   // On a phone, a second gateway takes the place of Alice's bubble.
   const verdict =
     !facts.isLab && !pending && (box === WIDE || facts.gates.length === 1) && verdictOf(facts);
   const heap = Math.min(MOST_REJECTED, Math.ceil(facts.throttled / 7));
   return (
     <>
-      <Building width={width} height={height} wall={box.wall} half={0.36 * box.gate} />
+      {/* While the learner plans, the limit bar takes the place of the curtain. */}
+      <Building
+        width={width}
+        height={height}
+        wall={box.wall}
+        half={0.36 * box.gate}
+        hasCurtain={!isPlanning}
+      />
       {box === WIDE && hasDesk && !facts.isLab && props.deciding === null && !isPlanning && (
         <At x={lobby + 100}>
           <Marquee facts={facts} />
@@ -226,8 +226,8 @@ function Picture(props: PictureProps<Theater>) {
           <Chip
             x={box === WIDE || facts.gates.length > 1 ? 0 : 32}
             anchor="end"
-            text={`${facts.throttled} ${isForChild ? "stopped" : "rejected"}`}
-            hue="gray"
+            text={`${facts.throttled} ${isForChild ? "stopped" : isPaying ? "lost sales" : "rejected"}`}
+            hue={isPaying ? "warning" : "gray"}
             look="solid"
             size={13}
           />
@@ -322,9 +322,14 @@ function Picture(props: PictureProps<Theater>) {
           </Stand>
         </At>
       ))}
+      {isPaying && !isPlanning && (
+        <At x={counter} y={height - (box === WIDE ? 16 : 11)}>
+          <Takings gates={facts.gates} length={counter - lobby} booth={box.booth} />
+        </At>
+      )}
       <At x={lobby + 10}>
         {!hasDesk && !facts.isLab && !isChallenge && props.time > REMATCH && (
-          <Gauge facts={facts} time={props.time} length={box === WIDE ? 200 : 116} />
+          <Gauge facts={facts} length={width - lobby - 18} />
         )}
         <Allowance facts={facts} length={isChallenge ? counter - lobby - 26 : width - lobby - 26} />
       </At>

@@ -47,7 +47,8 @@ export const Building = memo(function Building({
   height,
   wall,
   half,
-}: Size & Record<"wall" | "half", number>) {
+  hasCurtain = true,
+}: Size & Record<"wall" | "half", number> & { readonly hasCurtain?: boolean }) {
   const lobby = width - wall - half;
   const swags = Math.round(lobby / SWAG);
   const drape = `q${-lobby / swags / 2} 20 ${-lobby / swags} 0`.repeat(swags);
@@ -61,7 +62,7 @@ export const Building = memo(function Building({
         style={{ fill: SCENERY.wood }}
       />
       {/* A low picture needs the top of the lobby for a gauge. */}
-      {height > 200 && swags > 0 && (
+      {hasCurtain && height > 200 && swags > 0 && (
         <path
           d={`M${wall + half} 0H${width - 12}q12 0 12 10${drape}Z`}
           style={{ fill: SCENERY.velvet }}

@@ -14,6 +14,7 @@ import {
   useEnvironment,
   type PictureProps,
 } from "../../kit/index.ts";
+import { FullLog } from "./FullLog.tsx";
 import { KeyCheck, ValidKeys } from "./KeyCheck.tsx";
 import { Buckets, Meters, Windows } from "./Limiters.tsx";
 
@@ -170,7 +171,8 @@ function Unlimited({ facts: { bursts }, width, height }: Props) {
 
 /** Draws the part of the gateway's state that matters under the run's settings. */
 export function Desk(props: Props) {
-  const { canary, limiter, visits, keys, bursts, isLab } = props.facts;
+  const { canary, limiter, visits, keys, bursts, gates, isLab } = props.facts;
+  const { isChallenge } = useEnvironment();
   const eve = visits["eve"]?.status;
   const isEveRefused = eve === "401" && bursts.length === 0 && props.deciding === null;
   const isAboutKeys = isLab ? keys === null : eve === "waiting" || eve === "200" || isEveRefused;
@@ -180,5 +182,7 @@ export function Desk(props: Props) {
   if (limiter === null || isAboutKeys)
     return !isLab && (eve !== undefined || !keys) ? <KeyCheck {...props} /> : <Lists {...props} />;
   if (limiter === "bucket") return <Buckets {...props} />;
+  const isOneFlood = gates.length === 1 && bursts.length === 1 && bursts[0]!.client === "bot";
+  if (limiter === "log" && isOneFlood && !isChallenge) return <FullLog {...props} />;
   return isLab ? <Meters {...props} /> : <Windows {...props} />;
 }

@@ -9,7 +9,6 @@ import {
   Explained,
   FAINT,
   hueOf,
-  Mark,
   Panel,
   SCENERY,
   SURFACE,
@@ -32,8 +31,6 @@ type Props = PictureProps<Theater>;
 const SECOND = 1e6;
 /** The most tokens that are drawn one by one. */
 const FEW = 3;
-/** The distance between the crosses that stand for a run of rejected requests. */
-const CROSS_PITCH = 19;
 
 /** Draws each key's bucket, which refills as time passes. If only one key is in use, its spending replaces the other bucket. */
 export function Buckets({
@@ -194,11 +191,6 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
   const isOver = total > limit && deciding === null && (isZoomed || to === 4);
   const isHarmless = isChallenge && total <= SAFE_BURST;
   const floodEnd = xOf(Math.max(0, ...flood.map(({ last }) => last)) / SECOND);
-  // The crosses start after the flood's label, and they follow the clock while the full log rejects Bot.
-  const isLockedOut = isSliding && !isChallenge && gates.length === 1 && gates[0]!.isShut;
-  const crosses = isLockedOut
-    ? Math.max(0, Math.floor((xOf(now) - floodEnd - 44) / CROSS_PITCH))
-    : 0;
   const isDetailed = width > 500 && !isForChild;
   const windowAt = (t: number): string =>
     `${isDetailed && isZoomed ? `${t === 0 ? "End" : "Start"} of window` : "Window"} ${t / 60 + 1}`;
@@ -267,13 +259,6 @@ export function Windows({ facts, width, height, time, deciding }: Props) {
           size={width > 500 ? 17 : 13}
         />
       )}
-      {Array.from({ length: crosses }, (_, i) => (
-        <At key={i} x={floodEnd + 52 + CROSS_PITCH * i} y={top + 0.75 * (axis - top)}>
-          <Explained as="Cross: Bot tried again and got a 429">
-            <Mark kind="cross" size={16} />
-          </Explained>
-        </At>
-      ))}
       {isOver && busiest === "bot" && (width > 500 || floodEnd < right - 70) && (
         <Chip
           x={right - 10}

@@ -13,3 +13,16 @@ export function countsShown(gates: readonly Gate[], bursts: readonly Pick<Burst,
     ? gates.map((gate) => ({ gate, client: busiestIn(bursts), name: gate.id }))
     : OWNERS.map((client) => ({ gate: gates[0]!, client, name: client }));
 }
+
+const MINUTE = 60e6;
+
+/** Returns how many of a client's requests got in during the first minute and during the second. */
+export const countsByMinute = (
+  bursts: readonly Pick<Burst, "client" | "first" | "count">[],
+  client: string,
+): number[] =>
+  [0, 1].map((minute) =>
+    bursts
+      .filter((one) => one.client === client && Math.floor(one.first / MINUTE) === minute)
+      .reduce((sum, { count }) => sum + count, 0),
+  );

@@ -19,3 +19,22 @@ export function isBreached(facts: Visits & Pick<Theater, "booths">): boolean {
     booths.some((booth) => isBuried(booth, facts))
   );
 }
+
+interface Attack extends Pick<Theater, "gates" | "limit" | "limiter" | "visits" | "throttled"> {
+  readonly booths: readonly Pick<Booth, "waiting">[];
+}
+
+/** Returns what Eve or the bot has to say about how the attack is going. */
+export function remarkOn(
+  { booths, gates, limit, limiter, visits, throttled }: Attack,
+  isPaying: boolean,
+): string | null {
+  if (isPaying) return gates.some(({ isShut }) => isShut) ? "But I’ll pay!" : null;
+  const { waiting } = booths[1]!;
+  if (visits["eve"]?.status === "200") return "That worked?";
+  if (visits["alice"]?.status === "504") return "Not sorry!";
+  if (waiting > 100) return "All mine!";
+  if (throttled <= 90 || waiting >= 2) return null;
+  // Only a token bucket lets requests trickle in after a burst.
+  return limiter === "bucket" && gates[0]!.forwarded > 1.1 * limit ? "Drip, drip…" : "Foiled!";
+}
