@@ -5,10 +5,13 @@ import {
   Bubble,
   Chip,
   Crown,
+  EDGE,
   ExampleTag,
+  Person,
   SCENERY,
   Scenery,
   Text,
+  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -21,11 +24,12 @@ import { hueOfList } from "./parts/List.tsx";
 import { Plank, seatOf } from "./parts/Plank.tsx";
 import { Voter } from "./parts/Voter.tsx";
 
-const WIDE = { header: 52, pivot: 226, stand: 56, rider: 80, text: 18, button: 200 };
-const NARROW = { header: 46, pivot: 160, stand: 38, rider: 50, text: 13, button: 134 };
+const WIDE = { header: 52, pivot: 240, stand: 56, rider: 80, text: 18, button: 200 };
+const NARROW = { header: 46, pivot: 176, stand: 38, rider: 50, text: 13, button: 134 };
 const [FOLLOWERS, LEADER, NEWCOMER] = [["n1", "n2"], "n3", "n4"];
 /** The length of the leader's log. */
 const ENTRIES = 900;
+const PAGES = Array.from({ length: ENTRIES / 100 }, (_, i) => 100 * i);
 
 interface Setup {
   readonly isVoter: boolean;
@@ -52,6 +56,7 @@ function Picture({ width, height }: PictureProps<null>) {
   const { isVoter, copied, down } = setup;
   const { voters, backers, silent, isStalled } = countOf(setup);
   const sides = { backers, silent, half: 0.4 * width };
+  const xOfLog = (count: number) => width * (0.48 + (0.44 * count) / ENTRIES);
   const middle = 0.42 * width;
   const isSolved = hasStalled && isVoter && down.length === 1 && !isStalled;
   const task = isSolved
@@ -69,10 +74,27 @@ function Picture({ width, height }: PictureProps<null>) {
 
   return (
     <>
-      <Scenery width={width} height={height} rx={10} fill={SCENERY.grass} />
+      <Scenery width={width} height={height} rx={10} fill={SCENERY.sky} />
+      <Scenery
+        y={pivot + 10}
+        width={width}
+        height={height - pivot - 10}
+        rx={10}
+        fill={SCENERY.grass}
+      />
       <rect width={width} height={header} rx={10} style={{ fill: SCENERY.paper }} />
       <Text x={12} y={header / 2} anchor="start" max={width - 96} text={task} size={text + 1} />
       <ExampleTag x={width - 6} y={header / 2} anchor="end" size={13} />
+      <At x={0.26 * width} y={header + 0.46 * rider}>
+        <Person id="c1" size={0.8 * rider} mood={isStalled ? "sad" : "happy"} />
+        <Bubble
+          x={0.38 * rider}
+          side="right"
+          text={isStalled ? "I can’t book!" : "Booked!"}
+          hue={isStalled ? "bad" : "good"}
+          size={text}
+        />
+      </At>
       <At x={middle} y={pivot}>
         <Plank {...sides} stand={stand} text={text} />
       </At>
@@ -150,6 +172,20 @@ function Picture({ width, height }: PictureProps<null>) {
         text={`n4’s log: ${formatLog(copied)}`}
         size={text}
       />
+      {/* Each page stands for 100 entries, and it fills in once the new server has copied them. */}
+      {PAGES.map((first) => (
+        <rect
+          key={first}
+          x={xOfLog(first) + 1.5}
+          y={height - 3 * text}
+          width={xOfLog(100) - xOfLog(0) - 3}
+          height={2 * text}
+          rx={3}
+          strokeWidth={1.5}
+          strokeDasharray={first < copied ? undefined : "3 3"}
+          style={{ fill: first < copied ? tint("good", 0.6) : SCENERY.paper, stroke: EDGE }}
+        />
+      ))}
       <Thumb
         dial={createDial(
           `${nameOf(NEWCOMER)}’s log`,
@@ -157,7 +193,7 @@ function Picture({ width, height }: PictureProps<null>) {
           [copied, (count) => change({ copied: count })],
           formatLog,
         )}
-        at={(count) => [width * (0.52 + (0.36 * count) / ENTRIES), height - 2 * text]}
+        at={(count) => [xOfLog(count), height - 2 * text]}
       />
       <Cheer when={isSolved} />
     </>

@@ -3,6 +3,7 @@ import { useState } from "react";
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Crown,
@@ -10,6 +11,7 @@ import {
   ExampleTag,
   Mark,
   Panel,
+  Person,
   SCENERY,
   Scenery,
   Text,
@@ -20,6 +22,7 @@ import {
 import { Button, Pressable } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { ACTIONS, CONDITIONS, outcomeOf, TRIALS, type Rule, type Trial } from "./parts/defense.ts";
+import { Earmuffs } from "./parts/Earmuffs.tsx";
 import { hueOfList } from "./parts/List.tsx";
 import { Voter } from "./parts/Voter.tsx";
 
@@ -31,8 +34,9 @@ const VOTERS = SERVERS.filter((id) => id !== REMOVED);
 /** Says which half of the rule is missing, and then reads the whole rule back. */
 function promptFor({ action, condition }: Rule): string {
   if (action && condition) return `Your rule: “${action} ${condition}.”`;
-  if (action) return "When? Pick from the bottom row.";
-  return "What should a voter do? Pick from the top row.";
+  if (action) return `Your rule: “${action}…” When?`;
+  if (condition) return `Your rule: “…${condition}.” Do what?`;
+  return "A vote request arrives. What should a voter do?";
 }
 
 function Picture({ width, height }: PictureProps<null>) {
@@ -43,7 +47,8 @@ function Picture({ width, height }: PictureProps<null>) {
   const [tried, setTried] = useState<readonly Trial[]>([trial]);
   const { candidate, leader, term, news } = outcomeOf(rule, trial);
   const { top, size, text, row } = width > 500 ? WIDE : NARROW;
-  const xOf = (id: string) => ((SERVERS.indexOf(id) + 0.5) * width) / SERVERS.length;
+  const pitch = width / (SERVERS.length + 1);
+  const xOf = (id: string) => (SERVERS.indexOf(id) + 0.5) * pitch;
   const passes = (each: Trial) => tried.includes(each) && outcomeOf(rule, each).leader !== null;
   const crashed = candidate === REMOVED ? null : "n1";
   const [floor, desk] = [top + size, height - 2 * row - 2 * text - 4];
@@ -51,9 +56,9 @@ function Picture({ width, height }: PictureProps<null>) {
 
   const option = (label: string, column: number, line: number, change: Rule) => {
     const isChosen = label === rule.action || label === rule.condition;
-    const span = width / 2 - 9;
+    const [left, span] = column === 0 ? [0.03 * width, 0.34 * width] : [0.47 * width, 0.5 * width];
     return (
-      <At key={label} x={6 + column * (span + 6)} y={height - (2 - line) * row - 2}>
+      <At key={label} x={left} y={height - (2 - line) * row - 2}>
         <Pressable
           label={isChosen ? `${label} (selected)` : label}
           onPress={() => {
@@ -61,7 +66,7 @@ function Picture({ width, height }: PictureProps<null>) {
             setTried([trial]);
           }}
         >
-          <Panel x={0} y={0} width={span} height={row - 5} hue={isChosen ? "blue" : "gray"} />
+          <Panel x={0} y={0} width={span} height={row - 5} hue={isChosen ? "purple" : "blue"} />
           <Text
             x={span / 2}
             y={(row - 5) / 2}
@@ -131,6 +136,7 @@ function Picture({ width, height }: PictureProps<null>) {
       {SERVERS.map((id) => {
         const isRemoved = id === REMOVED;
         const mood = leader === null ? "worried" : "glad";
+        const ownMood = id !== candidate ? "calm" : leader === null ? "angry" : "worried";
         const ownTerm = id === candidate ? 2 : isRemoved ? 1 : term;
         return (
           <At key={id} x={xOf(id)} y={top}>
@@ -138,9 +144,12 @@ function Picture({ width, height }: PictureProps<null>) {
               id={id}
               hue={id === crashed ? "gray" : hueOfList(isRemoved ? SERVERS : VOTERS)}
               size={size}
-              expression={id === crashed ? "down" : isRemoved ? "calm" : mood}
+              expression={id === crashed ? "down" : isRemoved ? ownMood : mood}
               isRaised={leader === candidate && !isRemoved && id !== crashed}
             />
+            {term === 1 && !isRemoved && id !== candidate && id !== crashed && (
+              <Earmuffs size={size} />
+            )}
             {isRemoved && (
               <Emblem name="luggage" x={0.55 * size} y={0.79 * size} size={0.45 * size} />
             )}
@@ -148,9 +157,19 @@ function Picture({ width, height }: PictureProps<null>) {
           </At>
         );
       })}
+      <At x={width - 0.55 * pitch} y={top}>
+        <Person id="c1" y={size / 2} size={size} mood={leader === null ? "sad" : "happy"} />
+        <Bubble
+          y={-2}
+          text={leader === null ? "I can’t\nbook!" : "Booked!"}
+          hue={leader === null ? "bad" : "good"}
+          size={text}
+        />
+        <Text y={size + text} text="c1" size={text} />
+      </At>
       {/* Without a leader, the crown lies on the floor beside the last one. */}
       {leader === null ? (
-        <At key="crown" x={xOf("n1") + 0.85 * size} y={floor - 0.08 * size} rotate={25}>
+        <At key="crown" x={xOf("n1") + pitch / 2} y={floor - 0.02 * size} rotate={25}>
           <Crown size={0.36 * size} />
         </At>
       ) : (
@@ -166,9 +185,11 @@ function Picture({ width, height }: PictureProps<null>) {
         hue={leader === null ? "bad" : "good"}
         size={text}
       />
+      <Scenery y={desk} width={width} height={height - desk} rx={10} fill={SCENERY.paper} />
+      <Text x={0.42 * width} y={height - row - 5} text="+" size={1.6 * text} />
       <Text x={width / 2} y={desk + text} text={promptFor(rule)} size={text} />
-      {ACTIONS.map((action, i) => option(action, i, 0, { action }))}
-      {CONDITIONS.map((condition, i) => option(condition, 1 - i, 1, { condition }))}
+      {ACTIONS.map((action, i) => option(action, 0, i, { action }))}
+      {CONDITIONS.map((condition, i) => option(condition, 1, i, { condition }))}
       <Cheer when={TRIALS.every(passes)} />
     </>
   );

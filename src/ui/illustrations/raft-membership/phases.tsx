@@ -1,13 +1,14 @@
-/** Draws the timeline of joint consensus (Figure 11 of the Raft paper), and where the leader is on it. */
+/** Draws the timeline of joint consensus (Figure 11 of the Raft paper) as a bridge that the leader crosses. */
 import type { Phase } from "../../../lessons/raft-membership/illustrations.ts";
 import {
   Arrow,
   At,
+  Bubble,
   color,
   Crown,
+  EDGE,
   Emblem,
   FAINT,
-  Panel,
   SCENERY,
   Scenery,
   Text,
@@ -15,112 +16,144 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { hueOfList } from "./parts/List.tsx";
+import { hueOfList, List } from "./parts/List.tsx";
+import { Body } from "./parts/Robot.tsx";
 import { Voter } from "./parts/Voter.tsx";
+
+/** Where the river begins and ends, as fractions of the width. */
+const [WEST, EAST] = [0.385, 0.615];
 
 /** The milestones, and their places as fractions of the width. */
 const MILESTONES = [
   ["joint entry\nappended", 0.14],
-  ["joint entry\ncommitted", 0.39],
-  ["new list\nappended", 0.61],
+  ["joint entry\ncommitted", WEST],
+  ["new list\nappended", EAST],
   ["new list\ncommitted", 0.86],
 ] as const;
 
-/** Where the leader is in each phase. It appends the new list as soon as it learns that the joint entry is committed. */
-const PLACES = { old: 0.05, joint: 0.265, stored: 0.5, switching: 0.735, done: 0.93 };
+/** How far along the timeline each phase is. The leader appends the new list as soon as it learns that the joint entry is committed. */
+const PLACES = { old: 0.05, joint: 0.315, stored: 0.5, switching: 0.675, done: 0.95 };
 
-/** The picture's height before scaling, and the y coordinate of its axis. */
-const [HEIGHT, AXIS] = [330, 268];
+/** The picture's height before scaling, and the y coordinates of the banks, the paper below them, and the axis. */
+const [HEIGHT, GROUND, PAPER, AXIS] = [330, 160, 258, 275];
 
-/** The lists in 5-both-majorities.txt, and when each one can decide alone. */
-const REIGNS = [
+/** The lists in 5-both-majorities.txt. */
+const [OLD, NEW, LEADER] = [["n1", "n2", "n3"], ["n3", "n4", "n5"], "n3"];
+
+/** Each list has a bank, on which it can decide alone. */
+const BANKS = [
   {
-    name: "old list",
-    symbol: "C_old",
+    name: "old list: C_old",
+    voters: OLD,
+    seats: [0.065, 0.19],
+    from: 0,
     phases: ["old", "joint"],
-    voters: ["n1", "n2", "n3"],
-    from: 0.02,
-    to: MILESTONES[1][1],
+    wait: "We can’t decide\nalone anymore.",
   },
   {
-    name: "new list",
-    symbol: "C_new",
+    name: "new list: C_new",
+    voters: NEW,
+    seats: [0.795, 0.915],
+    from: EAST,
     phases: ["switching", "done"],
-    voters: ["n3", "n4", "n5"],
-    from: MILESTONES[2][1],
-    to: 0.98,
+    wait: "We can’t decide\nalone yet.",
   },
 ] as const;
 
-interface CrewProps {
-  readonly voters: readonly string[];
-  readonly width: number;
-  readonly canDecide: boolean;
-}
-
-/** Draws a list's voters, who raise their hands while they can decide alone. */
-function Crew({ voters, width, canDecide }: CrewProps) {
-  const pitch = (width - 16) / voters.length;
-  return voters.map((id, i) => (
-    <At key={id} x={(i - 1) * pitch} y={-0.4 * pitch}>
-      <Voter
-        id={id}
-        hue={hueOfList(voters)}
-        size={0.8 * pitch}
-        expression={canDecide ? "glad" : "calm"}
-        isRaised={canDecide}
-      />
-    </At>
-  ));
+/** Draws a wooden bridge with a padlock for each list. The origin is the middle of its deck. */
+function Bridge({ half }: { readonly half: number }) {
+  return (
+    <>
+      <g strokeWidth={2} style={{ fill: SCENERY.wood, stroke: EDGE }}>
+        {[-1, -0.5, 0, 0.5, 1].map((post) => (
+          <rect key={post} x={post * (half - 4) - 3} y={-26} width={6} height={28} rx={2} />
+        ))}
+        <rect x={-half} y={-21} width={2 * half} height={6} rx={2} />
+        <path d={`M${-half} 0 H${half} V30 Q0 -8 ${-half} 30 Z`} />
+      </g>
+      {[-13, 13].map((x) => (
+        <Emblem key={x} name="locked" x={x} y={20} size={28} />
+      ))}
+      <Text y={44} text="C_old,new" size={13} weight={500} />
+      <Text y={74} text={"both lists\nneeded"} size={15} />
+    </>
+  );
 }
 
 function Picture({ facts: { phase }, width: fullWidth, height }: PictureProps<Phase>) {
   const scale = height / HEIGHT;
   const width = fullWidth / scale;
+  const size = 0.1 * width;
+  const place = PLACES[phase];
+  const [oldFill, newFill] = [tint(hueOfList(OLD), 0.45), tint(hueOfList(NEW), 0.45)];
   return (
     <g transform={`scale(${scale})`}>
-      <Scenery width={width} height={HEIGHT} rx={8} fill={SCENERY.paper} />
-      <rect
-        x={REIGNS[0].to * width}
-        y={24}
-        width={(REIGNS[1].from - REIGNS[0].to) * width}
-        height={AXIS - 24}
-        style={{ fill: tint("good", 0.25) }}
-      />
-      {[-17, 17].map((x) => (
-        <Emblem key={x} name="locked" x={width / 2 + x} y={120} size={38} />
-      ))}
-      <Text x={width / 2} y={74} text="C_old,new" size={14} weight={500} />
-      <Text x={width / 2} y={188} text={"both lists\nneeded"} size={16} />
-      {REIGNS.map(({ name, symbol, phases, voters, from, to }) => (
-        <g key={name}>
-          <Panel
-            x={from * width}
-            y={24}
-            width={(to - from) * width}
-            height={200}
-            hue={hueOfList(voters)}
-          />
-          <At x={((from + to) / 2) * width} y={120}>
-            <Text y={-72} text={name} size={24} hue={hueOfList(voters)} />
-            <Text y={-46} text={symbol} size={14} weight={500} />
-            <Crew
-              voters={voters}
-              width={(to - from) * width}
-              canDecide={phases.some((one) => one === phase)}
+      <Scenery width={width} height={PAPER} rx={8} fill={SCENERY.sky} />
+      <Scenery y={GROUND + 32} width={width} height={PAPER - GROUND - 32} fill={SCENERY.water} />
+      {BANKS.map(({ name, voters, seats, from, phases, wait }) => {
+        const canDecide = phases.some((one) => one === phase);
+        return (
+          <g key={name}>
+            <Scenery
+              x={from * width}
+              y={GROUND}
+              width={WEST * width}
+              height={PAPER - GROUND}
+              fill={SCENERY.grass}
             />
-            <Text y={68} text={"can decide\nalone"} size={16} />
-          </At>
-        </g>
-      ))}
+            {voters
+              .filter((id) => id !== LEADER)
+              .map((id, i) => (
+                <At key={id} x={seats[i]! * width} y={GROUND - size}>
+                  <Voter
+                    id={id}
+                    hue={hueOfList(voters)}
+                    size={size}
+                    expression={canDecide ? "glad" : "calm"}
+                    isRaised={canDecide}
+                  />
+                </At>
+              ))}
+            <At x={(from + WEST / 2) * width} y={GROUND}>
+              <Bubble
+                y={-1.45 * size}
+                text={canDecide ? "We can decide\nalone!" : wait}
+                hue={canDecide ? "good" : "gray"}
+                size={15}
+              />
+              <Text y={30} text={name} size={16} />
+              <At y={62}>
+                <List voters={voters} width={90} isCommitted={voters === OLD || phase === "done"} />
+              </At>
+            </At>
+          </g>
+        );
+      })}
+      <At x={width / 2} y={GROUND}>
+        <Bridge half={((EAST - WEST) * width) / 2} />
+      </At>
+      <At x={Math.min(PLACES.switching, Math.max(PLACES.joint, place)) * width} y={GROUND - size}>
+        <At scale={size / 84}>
+          <Body
+            id={LEADER}
+            fill={phase === "old" ? oldFill : newFill}
+            leftFill={place < EAST ? oldFill : undefined}
+            expression="glad"
+            isRaised={false}
+          />
+        </At>
+        <Text y={0.735 * size} text={LEADER} size={Math.max(13, 0.27 * size)} />
+        <Crown y={-0.14 * size} size={0.6 * size} />
+      </At>
+      <Scenery y={PAPER} width={width} height={HEIGHT - PAPER} fill={SCENERY.paper} />
       <Arrow from={[6, AXIS]} to={[width - 6, AXIS]} />
-      {MILESTONES.map(([text, place]) => (
-        <At key={text} x={place * width} y={AXIS}>
-          <circle r={8} style={{ fill: place < PLACES[phase] ? color("good") : FAINT }} />
-          <Text y={32} text={text} size={14} />
+      <path d={`M6 ${AXIS} H${place * width}`} strokeWidth={5} style={{ stroke: color("good") }} />
+      {MILESTONES.map(([text, at]) => (
+        <At key={text} x={at * width} y={AXIS}>
+          <circle r={8} style={{ fill: at < place ? color("good") : FAINT }} />
+          <Text y={30} text={text} size={14} />
         </At>
       ))}
-      <Crown x={PLACES[phase] * width} y={AXIS - 22} size={40} />
     </g>
   );
 }
