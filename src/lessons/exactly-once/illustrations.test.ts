@@ -141,3 +141,13 @@ test("the line empties even if the bank's full queue dropped some retries", () =
   const run = play(scenario, `${start}; at 0.5s pause bank; at 1s ${PAY}; at 3s resume bank`, 8);
   expect(figureOf(run, "payday")).toHaveProperty("facts.line", []);
 });
+
+test("payday counts the bank's work, and a wait ends when the first response arrives", () => {
+  const start = "set workload off; set resend 200ms; latency all 50ms; slow bank 200ms";
+  const run = play(scenario, `${start}; at 1s ${PAY}`, 4);
+  const { served, waits, customers } = (figureOf(run, "payday") as Illustration<Payday>).facts;
+  expect(served.map(({ isRetry }) => isRetry)).toEqual([false, true, true, true]);
+  const until = customers[0]!.attempts[0]!.response!.ended;
+  expect(until).toBeGreaterThan(1_600_000);
+  expect(waits["alice"]).toMatchObject({ from: 1_000_000, until });
+});

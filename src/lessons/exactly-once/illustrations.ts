@@ -13,13 +13,26 @@ interface Waiting {
   readonly isRetry: boolean;
 }
 
+/** The time from a client's first request until the response to it arrives. */
+interface Wait {
+  readonly from: Micros;
+  readonly until: Micros | null;
+  /** The response's message, once the bank has sent it. */
+  readonly response: number | null;
+}
+
 export interface Payday extends Street {
   /** The oldest request comes first. */
   readonly line: readonly Waiting[];
+  /** The requests that the bank has answered, in order. */
+  readonly served: readonly Waiting[];
+  readonly waits: Readonly<Record<NodeId, Wait>>;
 }
 
 interface Line {
   readonly waiting: readonly Waiting[];
+  readonly served: readonly Waiting[];
+  readonly waits: Payday["waits"];
   /** Each client's latest payment. */
   readonly ops: Readonly<Record<NodeId, number>>;
   /** Whether the bank has no room for another request, so that it drops the next one. */
@@ -29,16 +42,32 @@ interface Line {
 /** Payday never fills a line this long. The limit keeps other runs, which lose requests, from growing it forever. */
 const LONGEST_LINE = 100;
 
-function answer(line: Line, _: BankMessage, { peer }: { readonly peer: NodeId }): Line {
+function answer(
+  line: Line,
+  _: BankMessage,
+  { peer, message }: { readonly peer: NodeId; readonly message: number },
+): Line {
   const oldest = line.waiting.find(({ client }) => client === peer);
-  return { ...line, waiting: line.waiting.filter((one) => one !== oldest) };
+  if (!oldest) return line;
+  return {
+    ...line,
+    waiting: line.waiting.filter((one) => one !== oldest),
+    served: [...line.served, oldest].slice(-LONGEST_LINE),
+    waits: oldest.isRetry
+      ? line.waits
+      : { ...line.waits, [peer]: { from: oldest.sent, until: null, response: message } },
+  };
 }
 
 /** Follows the line on a network that loses nothing. The street can't, because it forgets a client's oldest retries. */
 const lineAfter = defineChecks<Record<never, never>, BankMessage>().defineReducer<Line>({
   send: {
-    Transfer: ({ waiting, ops, isFull }, { op }, { node, time, message }) => ({
-      isFull,
+    Transfer: ({ waiting, ops, waits, ...rest }, { op }, { node, time, message }) => ({
+      ...rest,
+      waits:
+        ops[node] === op
+          ? waits
+          : { ...waits, [node]: { from: time, until: null, response: null } },
       waiting: [...waiting, { client: node, message, sent: time, isRetry: ops[node] === op }].slice(
         -LONGEST_LINE,
       ),
@@ -47,10 +76,16 @@ const lineAfter = defineChecks<Record<never, never>, BankMessage>().defineReduce
     Done: answer,
     Refused: answer,
   },
-  deliver: (line, { message }) =>
-    line.isFull
-      ? { ...line, waiting: line.waiting.filter((one) => one.message !== message) }
-      : line,
+  deliver: (line, { message, time }) => ({
+    ...line,
+    waiting: line.isFull ? line.waiting.filter((one) => one.message !== message) : line.waiting,
+    waits: Object.fromEntries(
+      Object.entries(line.waits).map(([client, wait]) => [
+        client,
+        wait.response === message ? { ...wait, until: time } : wait,
+      ]),
+    ),
+  }),
 });
 
 function withLine<M>(base: VisualMetric<M>): VisualMetric<{ history: M; line: Line }> {
@@ -59,7 +94,7 @@ function withLine<M>(base: VisualMetric<M>): VisualMetric<{ history: M; line: Li
     current: true,
     start: (world) => ({
       history: base.start(world),
-      line: { waiting: [], ops: {}, isFull: false },
+      line: { waiting: [], served: [], waits: {}, ops: {}, isFull: false },
     }),
     observe: ({ history, line }, step, world) => ({
       history: base.observe(history, step, world),
@@ -76,6 +111,8 @@ function withLine<M>(base: VisualMetric<M>): VisualMetric<{ history: M; line: Li
       facts: {
         ...(base.figure!(history, world) as Illustration<Street>).facts,
         line: line.waiting,
+        served: line.served,
+        waits: line.waits,
       },
     }),
   };

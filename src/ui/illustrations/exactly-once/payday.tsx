@@ -1,15 +1,10 @@
 /** The clients on the left, the bank on the right, and the line of unanswered requests between them. */
 import type { Payday } from "../../../lessons/exactly-once/illustrations.ts";
 import {
-  Arrow,
   At,
-  Envelope,
-  Head,
-  Panel,
   SCENERY,
   Scenery,
   SURFACE,
-  Text,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -17,85 +12,19 @@ import {
 import { Building } from "./parts/Building.tsx";
 import { Payer } from "./parts/Payer.tsx";
 import { IdLabel, Preview, TimeoutBar } from "./parts/Plan.tsx";
+import { Queue, WaitBar, Work } from "./parts/Queue.tsx";
 
-const WIDE = { payer: 186, bank: 232, font: 19, top: 62, row: 74 };
-const NARROW = { payer: 88, bank: 134, font: 13, top: 44, row: 52 };
+const WIDE = { payer: 186, bank: 232, font: 18, wait: 70, work: 104 };
+const NARROW = { payer: 80, bank: 124, font: 13, wait: 48, work: 76 };
 const GROUND = 34;
-/** A row shows at most this many envelopes. */
-const PILE = 12;
-
-/** One first request, or retries that are next to each other in the line. */
-interface Group {
-  readonly payer: string | null;
-  readonly count: number;
-  readonly sent: number;
-}
-
-const groupsOf = (line: Payday["line"]): Group[] =>
-  line.reduce<Group[]>((groups, { client, isRetry, sent }) => {
-    const last = groups.at(-1);
-    return isRetry && last?.payer === null
-      ? groups.with(-1, { ...last, count: last.count + 1 })
-      : [...groups, { payer: isRetry ? null : client, count: 1, sent }];
-  }, []);
-
-interface RowProps extends Group {
-  readonly width: number;
-  readonly height: number;
-  readonly font: number;
-  readonly time: number;
-}
-
-/** Draws a place in the line from its top left corner. */
-function Row({ payer, count, width, height, font, sent, time }: RowProps) {
-  const wait = `${(Math.max(0, time - sent) / 1e6).toFixed(1)} s`;
-  const size = 0.5 * height;
-  const drawn = Math.min(count, PILE);
-  const pitch = Math.min(size + 3, (width - size - 16) / Math.max(1, drawn - 1));
-  return (
-    <>
-      <Panel x={0} y={0} width={width} height={height} hue={payer ? "blue" : "orange"} />
-      {payer ? (
-        <>
-          <Head id={payer} x={0.55 * height} y={height / 2} size={0.7 * height} mood="worried" />
-          <Text
-            x={(width + height) / 2}
-            y={height / 2}
-            text={width > 200 ? `${payer}’s payment\nwaited ${wait}` : `${payer}\n${wait} wait`}
-            size={font}
-          />
-        </>
-      ) : (
-        <>
-          {Array.from({ length: drawn }, (_, i) => (
-            <Envelope
-              key={i}
-              x={width / 2 + pitch * (i - (drawn - 1) / 2)}
-              y={0.3 * height}
-              size={size}
-              hue="orange"
-            />
-          ))}
-          <Text
-            x={width / 2}
-            y={0.74 * height}
-            text={count === 1 ? "1 retry" : `${count} retries`}
-            size={font}
-          />
-        </>
-      )}
-    </>
-  );
-}
 
 function Picture({ facts, width, height, time }: PictureProps<Payday>) {
   const { isPlanning } = useEnvironment();
-  const { payer, bank, font, top, row } = width > 500 ? WIDE : NARROW;
+  const { payer, bank, font, wait, work } = width > 500 ? WIDE : NARROW;
   const floor = height - GROUND;
   const band = floor / facts.customers.length;
   const room = width - payer - bank - 14;
-  const groups = groupsOf(facts.line).slice(0, 5);
-  const pitch = Math.min(row, (floor - top - 6) / Math.max(1, groups.length));
+  const inside = { facts, width: room - 16, font };
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.sky} />
@@ -109,22 +38,21 @@ function Picture({ facts, width, height, time }: PictureProps<Payday>) {
           opacity={0.7}
           style={{ fill: SURFACE }}
         />
-        <Text x={room / 2} y={0.38 * top} text="Front of the line" size={font} weight={800} />
-        <Arrow from={[0.2 * room, 0.76 * top]} to={[room - 4, 0.76 * top]} hue="blue" width={3} />
-        {isPlanning && (
+        {isPlanning ? (
           <At x={room / 2} y={floor / 2}>
             <Preview facts={facts} width={width} />
           </At>
+        ) : (
+          <At x={8} y={8}>
+            <Queue {...inside} height={floor - wait - work - 16} />
+            <At y={floor - wait - work - 10}>
+              <WaitBar {...inside} time={time} />
+            </At>
+            <At y={floor - work - 10}>
+              <Work {...inside} />
+            </At>
+          </At>
         )}
-        {groups.length === 0 && !isPlanning && (
-          <Text x={room / 2} y={floor / 2} text={"No one is\nin line."} hue="gray" size={font} />
-        )}
-        {groups.map((group, i) => (
-          // Rows change too often to glide past each other's labels.
-          <g key={i} transform={`translate(6 ${top + pitch * i})`}>
-            <Row {...group} width={room - 12} height={pitch - 6} font={font} time={time} />
-          </g>
-        ))}
       </At>
       <At x={width - bank - 5} y={6}>
         <Building bank={facts.bank} width={bank} height={floor + 1} isShut={false} />

@@ -23,14 +23,34 @@ import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import { crash, isFinished, NEW_ADDER, PAYMENTS, step, TARGET, TRUE_TOTAL } from "./parts/adder.ts";
 import type { Adder } from "./parts/adder.ts";
+import { Program } from "./parts/Program.tsx";
 
-const WIDE = { font: 20, cell: 112, figure: 96, button: 54 };
-const NARROW = { font: 13, cell: 66, figure: 62, button: 44 };
+const WIDE = { font: 18, cell: 104, figure: 84, button: 50 };
+const NARROW = { font: 13, cell: 62, figure: 56, button: 44 };
 
-/** Draws the list of payments, with a flag after the ones that are done. */
+/** Draws the list of payments, on a belt, with a flag after the ones that are done. */
 function List({ adder, cell, font }: { adder: Adder; cell: number; font: number }) {
   return (
     <>
+      <rect
+        x={-0.25 * cell}
+        y={0.34 * cell}
+        width={3.5 * cell}
+        height={2 * font}
+        rx={font}
+        strokeWidth={2}
+        style={{ fill: SCENERY.metal, stroke: EDGE }}
+      />
+      {[0, 1, 2, 3].map((i) => (
+        <circle
+          key={i}
+          cx={cell * i}
+          cy={0.34 * cell + font}
+          r={0.6 * font}
+          strokeWidth={2}
+          style={{ fill: SCENERY.stone, stroke: EDGE }}
+        />
+      ))}
       {PAYMENTS.map((amount, i) => {
         const count = adder.counts[i]!;
         return (
@@ -46,7 +66,7 @@ function List({ adder, cell, font }: { adder: Adder; cell: number; font: number 
             <Text text={String(amount)} size={0.3 * cell} weight={800} />
             {count > 0 && (
               <Chip
-                y={0.34 * cell + font + 2}
+                y={0.34 * cell + font}
                 text={`${count}×`}
                 hue={count > 1 ? "bad" : "good"}
                 look={count > 1 ? "solid" : "soft"}
@@ -58,16 +78,33 @@ function List({ adder, cell, font }: { adder: Adder; cell: number; font: number 
       })}
       <At x={cell * adder.offset}>
         <path
-          d={`M0 ${0.34 * cell} V${-0.34 * cell - 8}`}
+          d={`M0 ${0.34 * cell} V${-0.34 * cell}`}
           strokeWidth={4}
           style={{ stroke: color("indigo") }}
         />
         <Explained as="Offset: the saved place in the list, just before the next payment">
-          <Chip y={-0.34 * cell - font - 2} text="offset" hue="indigo" look="solid" size={font} />
+          <Chip y={-0.34 * cell - 0.5 * font} text="offset" hue="indigo" look="solid" size={font} />
         </Explained>
       </At>
     </>
   );
+}
+
+/** Draws the total as a row of 10-coin pieces from the origin. Coins that were counted again are red. */
+function Tally({ adder, width }: { readonly adder: Adder; readonly width: number }) {
+  const repeats = PAYMENTS.flatMap((amount, i) =>
+    Array.from({ length: (amount / 10) * adder.counts[i]! }, (_, n) => n >= amount / 10),
+  );
+  const pitch = width / Math.max(TARGET / 10, repeats.length);
+  return repeats.map((isRepeat, i) => (
+    <circle
+      key={i}
+      cx={width / 2 + pitch * (i - (repeats.length - 1) / 2)}
+      r={0.06 * width}
+      strokeWidth={1.5}
+      style={{ fill: isRepeat ? color("bad") : SCENERY.sun, stroke: EDGE }}
+    />
+  ));
 }
 
 /** A pile shows at most this many emails. */
@@ -103,7 +140,8 @@ function robotSays(adder: Adder, isAtomic: boolean): string {
   const isCaught = isAtomic && isSpammed(adder);
   if (isFinished(adder))
     return isCaught ? "Right total, but email\nisn’t in my transaction." : "All done!";
-  if (adder.hasJustCrashed) return `Where was I? The\noffset says ${amount} is next.`;
+  if (adder.isInterrupted) return `Where was I? The\noffset says ${amount} is next.`;
+  if (adder.hasJustCrashed) return "Missed me! Nothing\nwas half done.";
   if (isCaught) return "You got me! Email isn’t\nin my transaction.";
   if (!adder.isHalfway) return `The ${amount} is next.`;
   return isAtomic
@@ -116,9 +154,7 @@ function carolSays(adder: Adder, isAtomic: boolean): string {
   if (!isFinished(adder)) return `I earned ${TRUE_TOTAL}.`;
   if (adder.total === TRUE_TOTAL)
     return isAtomic ? "Exactly right!" : "Exactly right.\nCrash it harder!";
-  return adder.total === TARGET
-    ? `I owe tax\non ${TARGET}?!`
-    : `Wrong, but\nnot ${TARGET}. Try again!`;
+  return adder.total === TARGET ? `I owe tax\non ${TARGET}?!` : `That’s not ${TARGET}.\nTry again!`;
 }
 
 function nextStepOf({ offset, isHalfway }: Adder, isAtomic: boolean): string {
@@ -131,11 +167,12 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
   const { font, cell, figure, button } = width > 500 ? WIDE : NARROW;
   const isDone = isFinished(adder);
   const isWrong = adder.counts.some((count) => count > 1);
-  const [floor, middle] = [0.42 * height, 0.63 * height];
+  const [floor, middle] = [0.35 * height, 0.5 * height];
   const size = { width: 0.3 * width, height: button };
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
+      <Scenery y={floor} width={width} height={height - floor} rx={12} fill={SCENERY.wood} />
       {isAtomic && (
         <At x={0.575 * width} y={floor - 4}>
           <Inbox emails={adder.emails} font={font} />
@@ -155,23 +192,29 @@ function Game({ facts: isAtomic, width, height }: PictureProps<boolean>) {
         />
         <Bubble y={-figure / 2 - 4} text={carolSays(adder, isAtomic)} size={font} />
       </At>
-      <Panel x={8} y={floor} width={width - 16} height={0.4 * height} />
-      <ExampleTag x={width - 16} y={0.82 * height - 16} anchor="end" size={13} />
-      <At x={0.1 * width} y={middle - 4}>
+      <ExampleTag x={0.575 * width + 28} y={isAtomic ? 16 : floor - 18} anchor="end" size={13} />
+      <At x={0.09 * width} y={middle}>
         <List adder={adder} cell={cell} font={font} />
       </At>
+      <Panel x={0.68 * width} y={floor + 8} width={0.3 * width} height={0.31 * height - 8} />
       <g aria-live="polite">
-        <Text x={0.82 * width} y={middle - 2.4 * font} text="Total on disk" size={font} />
+        <Text x={0.83 * width} y={floor + 8 + 1.1 * font} text="Total on disk" size={font} />
         <Text
-          x={0.82 * width}
-          y={middle + 0.5 * font}
+          x={0.83 * width}
+          y={middle + 0.4 * font}
           text={String(adder.total)}
           hue={isWrong ? "bad" : "good"}
-          size={3.2 * font}
+          size={2.8 * font}
           weight={800}
         />
       </g>
-      <At y={0.91 * height}>
+      <At x={0.7 * width} y={0.615 * height}>
+        <Tally adder={adder} width={0.26 * width} />
+      </At>
+      <At x={0.03 * width} y={0.752 * height}>
+        <Program adder={adder} isAtomic={isAtomic} width={0.94 * width} font={font} />
+      </At>
+      <At y={0.915 * height}>
         {!isDone && (
           <>
             <At x={0.18 * width}>

@@ -279,10 +279,18 @@ function lookupOf({ customers, bank }: Street): string | undefined {
   if (last.result === "old") return `#${last.id}? Nice try, ghost.`;
   const isUnderWay =
     last.result === null && arrived.every((one) => one === last || one.response || one.isClosed);
-  return isUnderWay || last.result === "paid" || last.result === "twice"
-    ? `#${last.id}? That’s new.`
-    : undefined;
+  if (last.result === "twice") return `#${last.id} looked new!`;
+  if (last.result === "paid") return `#${last.id} was new.`;
+  return isUnderWay ? `#${last.id}? That’s new.` : undefined;
 }
+
+/** Whether the bank's latest crash came after a payment, and so erased any ID that was only in memory. */
+const hasForgotten = ({ customers, outage, bank }: Street): boolean =>
+  bank.keepsIdsInMemory &&
+  outage?.status === "crashed" &&
+  customers.some(({ attempts }) =>
+    attempts.some((one) => one.id && one.result === "paid" && endOf(one) < outage.from),
+  );
 
 function Picture(props: PictureProps<Street>) {
   const { facts, width, height, deciding } = props;
@@ -299,7 +307,12 @@ function Picture(props: PictureProps<Street>) {
       <Scenery y={height - ground} width={width} height={ground} rx={6} fill={SCENERY.grass} />
       <At x={width - bank - 5} y={6}>
         <Building
-          bank={{ ...facts.bank, accounts: accountsIn(facts), ...(isPlanning && { changes: [] }) }}
+          bank={{
+            ...facts.bank,
+            accounts: accountsIn(facts),
+            ...(isPlanning && facts.bank.changes && { changes: [] }),
+          }}
+          isErased={hasForgotten(facts)}
           remark={width > 500 ? lookupOf(facts) : undefined}
           width={bank}
           height={height - ground + 1}

@@ -7,6 +7,7 @@ import {
   Clickable,
   color,
   EDGE,
+  Emblem,
   Explained,
   Head,
   Mark,
@@ -105,7 +106,7 @@ function Stacks({ bank, width, height, hasPile }: RoomProps & { readonly hasPile
 }
 
 /** Draws the deduplication table: a bound book if it's on disk, and a loose note if it's only in memory. */
-function Ledger({ bank, width, height }: RoomProps) {
+function Ledger({ bank, width, height, isErased }: RoomProps & { readonly isErased: boolean }) {
   const { isForChild, you } = useEnvironment();
   const { keepsIdsInMemory, ids } = bank;
   const isLarge = width > 180;
@@ -145,7 +146,13 @@ function Ledger({ bank, width, height }: RoomProps) {
           hue={keepsIdsInMemory ? "warning" : "indigo"}
         />
       </Explained>
-      {ids?.length === 0 && (
+      {ids?.length === 0 && isErased && (
+        <At x={width / 2} y={height / 2 + 10} scale={isLarge ? 1.4 : 1}>
+          <Emblem name="dashing-away" x={-32} size={28} />
+          <Text x={16} text="erased!" hue="bad" size={15} weight={800} />
+        </At>
+      )}
+      {ids?.length === 0 && !isErased && (
         <Text x={width / 2 + 3} y={height / 2 + 9} text="empty" hue="gray" weight={500} />
       )}
       {ids?.map(({ client, id, answer }, i) => (
@@ -256,11 +263,14 @@ export function Building({
   isShut,
   remark,
   hasPile = false,
+  isErased = false,
 }: RoomProps & {
   readonly isShut: boolean;
   readonly remark?: string | undefined;
   /** Whether a pile of requests takes the place of the labels above the coins. */
   readonly hasPile?: boolean;
+  /** Whether a crash erased the saved IDs. */
+  readonly isErased?: boolean;
 }) {
   const { nodeOf, isForChild, you } = useEnvironment();
   const status = nodeOf(bank.id)?.status ?? "up";
@@ -327,7 +337,7 @@ export function Building({
           <Stacks {...inside} height={stacks} hasPile={hasPile} />
           {ledger > 0 && (
             <At y={stacks + 6}>
-              <Ledger {...inside} height={ledger} />
+              <Ledger {...inside} height={ledger} isErased={isErased} />
             </At>
           )}
           {writes > 0 && (

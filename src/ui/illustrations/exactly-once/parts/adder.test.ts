@@ -26,3 +26,12 @@ test("a transaction doesn't take back an email", () => {
   expect(play("sxssssss", true)).toMatchObject({ total: TRUE_TOTAL, emails: [2, 1, 1] });
   expect(play("xssxssxss", true).emails).toEqual([1, 1, 1]);
 });
+
+test.each([
+  ["sx", true],
+  ["sxx", true],
+  ["ssx", false],
+  ["sxs", false],
+])("after the moves %s, whether a payment is interrupted is %s", (moves, isInterrupted) => {
+  expect(play(moves, false).isInterrupted).toBe(isInterrupted);
+});

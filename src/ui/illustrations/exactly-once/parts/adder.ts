@@ -17,6 +17,8 @@ export interface Adder {
   /** Whether the program has added the payment at the offset. Only its memory holds this. */
   readonly isHalfway: boolean;
   readonly hasJustCrashed: boolean;
+  /** Whether the program just crashed between a payment's two steps. */
+  readonly isInterrupted: boolean;
 }
 
 export const NEW_ADDER: Adder = {
@@ -26,6 +28,7 @@ export const NEW_ADDER: Adder = {
   emails: PAYMENTS.map(() => 0),
   isHalfway: false,
   hasJustCrashed: false,
+  isInterrupted: false,
 };
 
 export const isFinished = ({ offset }: Adder): boolean => offset === PAYMENTS.length;
@@ -41,6 +44,7 @@ export function step(adder: Adder, isAtomic: boolean): Adder {
     offset: isHalfway ? offset + 1 : offset,
     isHalfway: !isHalfway,
     hasJustCrashed: false,
+    isInterrupted: false,
   };
 }
 
@@ -49,4 +53,5 @@ export const crash = (adder: Adder): Adder => ({
   ...adder,
   isHalfway: false,
   hasJustCrashed: true,
+  isInterrupted: adder.isHalfway || adder.isInterrupted,
 });
