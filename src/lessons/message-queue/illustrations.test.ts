@@ -122,8 +122,20 @@ test.each([
     .join("; ");
   const script = `seed 4; set capacity ${capacity}; latency all 100ms; set workload off; ${burst}`;
   expect(figureOf(play(scenario, script, 10), "pressure")).toMatchObject({
-    facts: { rejections, peak: capacity, length: 0 },
+    facts: { rejections, peak: capacity },
   });
+});
+
+test("a limit of four rejects the last two friends", () => {
+  const { orders } = factsAt<Pressure>("9-toy-burst", 10, "pressure");
+  expect(orders.map(({ wasRejected }) => wasRejected)).toEqual([
+    false,
+    false,
+    false,
+    false,
+    true,
+    true,
+  ]);
 });
 
 test.each([

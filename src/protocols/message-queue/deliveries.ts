@@ -47,7 +47,7 @@ function update(story: Story, job: string | null, worker: NodeId, change: Partia
 }
 
 /** Creates a timeline that covers `span` µs from the first delivery. */
-export const timeline = (id: string, span: Micros) =>
+export const timeline = (id: string, span: Micros, title = "Does an ack beat the timeout?") =>
   defineChecks<typeof logEvents, QueueMessage>().defineMetric<Story>({
     id,
     current: true,
@@ -84,7 +84,7 @@ export const timeline = (id: string, span: Micros) =>
     figure: ({ job, rounds }, world): Illustration<Deliveries> => ({
       type: "illustration",
       name: "message-queue/timeline",
-      title: "Does an ack beat the timeout?",
+      title,
       facts: {
         broker: brokerIn(world),
         fan: jobName(job ?? "p1.1"),

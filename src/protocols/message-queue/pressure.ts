@@ -1,6 +1,5 @@
 /** Collects the facts for the pictures of why a queue exists, and of what its limit costs. */
 import { defineChecks, figureMetric, fixedPicture, type Illustration, type Micros } from "#sdk";
-import { queueOf } from "./selectors.ts";
 import { capacityOf } from "./state.ts";
 import type { logEvents } from "./text.ts";
 
@@ -10,10 +9,11 @@ interface Tally {
   readonly peak: number;
   /** The longest time from the broker accepting a job to a worker finishing it. */
   readonly longestWait: Micros;
+  /** The first few jobs, and whether the broker rejected each one when it first arrived. */
+  readonly orders: readonly { readonly job: string; readonly wasRejected: boolean }[];
 }
 
 export interface Pressure extends Tally {
-  readonly length: number;
   readonly capacity: number;
   readonly isRush: boolean;
 }
@@ -24,21 +24,32 @@ interface History extends Tally {
 }
 
 const MAX_ACCEPTED = 32;
+const MAX_ORDERS = 6;
 const { defineMetric } = defineChecks<typeof logEvents>();
+
+const withOrder = ({ orders }: Tally, job: string, wasRejected: boolean): Tally["orders"] =>
+  orders.length === MAX_ORDERS || orders.some((order) => order.job === job)
+    ? orders
+    : [...orders, { job, wasRejected }];
 
 export const pressure = defineMetric<History>({
   id: "pressure",
   current: true,
-  start: () => ({ accepted: [], held: 0, peak: 0, rejections: 0, longestWait: 0 }),
+  start: () => ({ accepted: [], orders: [], held: 0, peak: 0, rejections: 0, longestWait: 0 }),
   on: {
     log: {
       accepted: (state, { job }, { time }) => ({
         ...state,
         held: state.held + 1,
+        orders: withOrder(state, job, false),
         peak: Math.max(state.peak, state.held + 1),
         accepted: [...state.accepted, { job, time }].slice(-MAX_ACCEPTED),
       }),
-      rejected: (state) => ({ ...state, rejections: state.rejections + 1 }),
+      rejected: (state, { job }) => ({
+        ...state,
+        rejections: state.rejections + 1,
+        orders: withOrder(state, job, true),
+      }),
       done(state, { job }, { time }) {
         const since = state.accepted.find((one) => one.job === job)?.time ?? time;
         return { ...state, longestWait: Math.max(state.longestWait, time - since) };
@@ -47,7 +58,7 @@ export const pressure = defineMetric<History>({
     },
   },
   read: () => [],
-  figure: ({ rejections, peak, longestWait }, world): Illustration<Pressure> => ({
+  figure: ({ rejections, peak, longestWait, orders }, world): Illustration<Pressure> => ({
     type: "illustration",
     name: "message-queue/limit",
     title: "How long should the queue be?",
@@ -55,7 +66,7 @@ export const pressure = defineMetric<History>({
       rejections,
       peak,
       longestWait,
-      length: queueOf(world).length,
+      orders,
       capacity: capacityOf(world.settings),
       isRush: world.settings.parameters["workload"] === "rush",
     },

@@ -1,4 +1,4 @@
-/** A queue whose limit the learner can drag, and the fan whose goal that limit has to meet. */
+/** A queue whose limit the learner can drag, and the fans whose goal that limit has to meet. */
 import type { Pressure } from "../../../protocols/message-queue/pressure.ts";
 import {
   At,
@@ -9,14 +9,16 @@ import {
   FAINT,
   Handle,
   Head,
+  Mark,
   Person,
   SCENERY,
   Scenery,
+  SURFACE,
   Text,
+  tint,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Door } from "./parts/Backdrops.tsx";
 import { Robot } from "./parts/Staff.tsx";
 
 /** The largest limit that the toy offers. */
@@ -30,24 +32,118 @@ const CREW = [
   [17, 0],
 ] as const;
 
-function goalOf({ isRush, rejections, longestWait }: Pressure) {
-  return isRush
-    ? {
-        goal: `Goal: finish each queued job within ${MAX_WAIT / 1e6} s`,
-        result: `Longest wait: ${(Math.ceil(longestWait / 1e5) / 10).toFixed(1)} s`,
-        isMet: longestWait <= MAX_WAIT,
-      }
-    : { goal: "Goal: reject no one", result: `Rejections: ${rejections}`, isMet: rejections === 0 };
+/** The number of friends in the burst. */
+const FRIENDS = 6;
+
+const waitOf = ({ longestWait }: Pressure): string =>
+  `${(Math.ceil(longestWait / 1e5) / 10).toFixed(1)} s`;
+
+const countRejected = ({ orders }: Pressure): number =>
+  orders.filter(({ wasRejected }) => wasRejected).length;
+
+interface StreetProps {
+  readonly facts: Pressure;
+  readonly width: number;
+  readonly height: number;
+  readonly size: number;
 }
 
-/** There is no verdict until the first job finishes, unless the burst has already had a rejection. */
-const isPending = ({ isRush, longestWait, rejections }: Pressure): boolean =>
-  longestWait === 0 && (isRush || rejections === 0);
+/** Draws the friends of the burst, and marks each one whose order was rejected. */
+function Friends({ facts, width, height, size }: StreetProps) {
+  const rejected = countRejected(facts);
+  const isMet = rejected === 0 && facts.orders.length === FRIENDS;
+  const hue = isMet ? "good" : rejected > 0 ? "warning" : "gray";
+  const [left, bust] = width > 500 ? [240, 80] : [140, 46];
+  const pitch = (width - left - 6) / FRIENDS;
+  return (
+    <>
+      <Text x={14} y={0.26 * height} anchor="start" text="Goal: reject no one" size={size} />
+      {/* A new key keeps the wider chip from gliding in from outside the picture. */}
+      <Chip
+        key={hue}
+        x={14}
+        y={0.68 * height}
+        anchor="start"
+        text={isMet ? `All ${FRIENDS} fit ✓` : `${rejected} of ${FRIENDS} must retry`}
+        hue={hue}
+        look="solid"
+        size={size}
+      />
+      {Array.from({ length: FRIENDS }, (_, i) => {
+        const order = facts.orders[i];
+        return (
+          <At key={i} x={left + pitch * (i + 0.5)} y={height - bust / 2 - (width > 500 ? 2 : 12)}>
+            <Person
+              look={i}
+              size={bust}
+              mood={order ? (order.wasRejected ? "sad" : "happy") : "neutral"}
+            />
+            {order && (
+              <Mark
+                kind={order.wasRejected ? "cross" : "check"}
+                y={0.32 * bust}
+                size={Math.max(17, 0.32 * bust)}
+              />
+            )}
+          </At>
+        );
+      })}
+    </>
+  );
+}
 
-function remarkOf(facts: Pressure): string {
-  if (isPending(facts)) return "How long\nis the wait?";
-  if (goalOf(facts).isMet) return facts.isRush ? "Nice and\nquick!" : "Room for\nall of us!";
-  return facts.isRush ? "What a\nlong line!" : "But we came\ntogether!";
+/** Draws the rush's longest wait as a bar, with the goal at its midpoint. */
+function Wait({ facts, width, height, size }: StreetProps) {
+  const isWide = width > 500;
+  const isMet = facts.longestWait <= MAX_WAIT;
+  const isEarly = facts.longestWait === 0;
+  const hue = isMet ? "good" : "bad";
+  const length = width - (isWide ? 250 : 84);
+  const bar = { x: 14, y: 0.68 * height - 0.85 * size, height: 1.7 * size, rx: 6 };
+  const middle = bar.x + length / 2;
+  const goal = `${MAX_WAIT / 1e6} s`;
+  const remark = isMet ? "Nice and\nquick!" : "What a\nlong line!";
+  return (
+    <>
+      <Text
+        x={14}
+        y={0.24 * height}
+        anchor="start"
+        text={`Goal: finish each queued job within ${goal}`}
+        size={size}
+      />
+      <rect {...bar} width={length} strokeWidth={1.5} style={{ fill: SURFACE, stroke: EDGE }} />
+      <rect
+        {...bar}
+        width={length * Math.min(1, facts.longestWait / (2 * MAX_WAIT))}
+        style={{ fill: tint(hue, 0.45) }}
+      />
+      <path
+        d={`M${middle} ${bar.y - 5} v${bar.height + 10}`}
+        strokeWidth={3}
+        style={{ stroke: EDGE }}
+      />
+      <Text
+        x={22}
+        y={0.68 * height}
+        anchor="start"
+        text={isEarly ? "Measuring…" : `Longest: ${waitOf(facts)}${isMet ? " ✓" : ""}`}
+        size={size}
+        weight={800}
+      />
+      <Text x={middle + 7} y={0.68 * height} anchor="start" text={`${goal} goal`} size={size} />
+      <Person
+        look={1}
+        x={width - (isWide ? 56 : 34)}
+        y={height - (isWide ? 42 : 33)}
+        size={isWide ? 80 : 62}
+        mood={isEarly ? "neutral" : isMet ? "happy" : "sad"}
+      />
+      {isWide && !isEarly && (
+        <Bubble x={width - 94} y={height / 2} side="left" text={remark} size={size} />
+      )}
+    </>
+  );
 }
 
 /** Draws a place in the queue, with or without a job. */
@@ -83,11 +179,9 @@ function TurnedAway({ count, size }: { readonly count: number; readonly size: nu
 function Picture({ facts, width, height }: PictureProps<Pressure>) {
   const [left, size, zoom] = width > 500 ? [84, 18, 1] : [46, 13, 0.66];
   const slot = (width - left - 28) / SLOTS;
-  const [belt, row] = [0.5 * height, 0.78 * height];
-  const { goal, result, isMet } = goalOf(facts);
+  const belt = 0.5 * height;
   const street = belt + 6;
-  const isEarly = isPending(facts);
-  const hue = isEarly ? "gray" : isMet ? "good" : "warning";
+  const Street = facts.isRush ? Wait : Friends;
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
@@ -114,12 +208,7 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
       />
       {Array.from({ length: facts.capacity }, (_, i) => (
         <At key={i} x={left + slot * (i + 0.5)} y={belt / 2 + 16}>
-          <Slot size={slot} isFull={i < facts.length} />
-          {i >= facts.length && i < facts.peak && (
-            <g opacity={0.4}>
-              <Slot size={slot} isFull />
-            </g>
-          )}
+          <Slot size={slot} isFull={i < facts.peak} />
         </At>
       ))}
       <path
@@ -133,31 +222,9 @@ function Picture({ facts, width, height }: PictureProps<Pressure>) {
         at={(count) => [left + slot * count + 12, belt / 2 + 16]}
         isBare
       />
-      <Text x={14} y={row - size} anchor="start" text={goal} size={size} />
-      {/* A new key keeps the wider chip from gliding in from outside the picture. */}
-      <Chip
-        key={hue}
-        x={14}
-        y={row + size - 2}
-        anchor="start"
-        text={isEarly ? "Measuring…" : `${result}${isMet ? " ✓" : ""}`}
-        hue={hue}
-        look="solid"
-        size={size + 2}
-      />
-      <At x={width - 40 * zoom} y={street}>
-        <Door width={64 * zoom} height={height - street} />
+      <At y={street}>
+        <Street {...{ facts, width, size }} height={height - street} />
       </At>
-      <Person
-        look={facts.isRush ? 1 : 0}
-        x={width - 118 * zoom}
-        y={height - 40 * zoom}
-        size={80 * zoom}
-        mood={isEarly ? "neutral" : isMet ? "happy" : "sad"}
-      />
-      {width > 500 && (
-        <Bubble x={width - 156} y={row - 4} side="left" text={remarkOf(facts)} size={size} />
-      )}
     </>
   );
 }
@@ -168,6 +235,9 @@ export default {
     [360, 160],
   ],
   describe: ({ facts }) =>
-    `The queue has room for ${facts.capacity} jobs. ${goalOf(facts).goal}. ${goalOf(facts).result}.`,
+    `The queue has room for ${facts.capacity} jobs. ` +
+    (facts.isRush
+      ? `The longest wait is ${waitOf(facts)}.`
+      : `Friends rejected: ${countRejected(facts)} of ${FRIENDS}.`),
   Picture,
 } satisfies Drawing<Pressure>;

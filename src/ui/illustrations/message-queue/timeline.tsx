@@ -20,6 +20,7 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Inbox } from "./parts/Inbox.tsx";
 import { Robot } from "./parts/Staff.tsx";
 import { lookOfFan } from "./parts/Theater.tsx";
 
@@ -33,7 +34,7 @@ interface RoundProps {
   readonly top: number;
   readonly y: number;
   readonly half: number;
-  /** Whether there's room to write how long each leg takes. */
+  /** Whether to write how long each leg takes. */
   readonly isDetailed: boolean;
 }
 
@@ -49,7 +50,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
     rx: 4,
   });
   const stop = done ?? crashed ?? time;
-  const size = isDetailed && half > 15 ? 17 : 13;
+  const size = half > 15 ? 17 : 13;
   const share = done && ackDue ? Math.min(1, (time - done) / (ackDue - done)) : 0;
   const ackHue = ackLost || (time >= due && !isInTime) ? "bad" : "good";
   const { dialFor, isForChild } = useEnvironment();
@@ -57,6 +58,8 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
   const isCutOff = xAt(due) >= xAt(Infinity);
   const wait = xAt(due) - xAt(sent);
   const timeout = isForChild ? "timer" : `${wait > 100 ? "timeout " : ""}${seconds(due - sent)}`;
+  const isSilent = time >= due && acked === undefined && !isDetailed && !hasHandle && wait > 130;
+  const doubt = wait > 260 ? "No ack came. Did the worker crash?" : "No ack. A crash?";
   return (
     <>
       <rect
@@ -74,7 +77,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
           anchor={isCutOff ? "start" : "middle"}
           y={top}
           size={size}
-          text={isCutOff ? "new timeout" : timeout}
+          text={isCutOff ? "new timeout" : isSilent ? doubt : timeout}
         />
       )}
       {!received && time > sent && time < arrives && (
@@ -95,7 +98,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
           />
           {isDetailed && done && (
             <Text
-              x={(xAt(received) + xAt(stop)) / 2}
+              x={(xAt(received) + xAt(stop)) / 2 - 1.3 * half}
               y={y}
               size={size}
               text={`work ${seconds(stop - received)}`}
@@ -136,7 +139,7 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
         >
           <Emblem
             name={done ? "ticket" : "collision"}
-            x={xAt(stop) + (done && !isDetailed ? -1.4 : 1.3) * half}
+            x={xAt(stop) + (done ? -1.4 : 1.3) * half}
             y={y}
             size={2.6 * half}
           />
@@ -161,11 +164,13 @@ function Trip({ round, time, xAt, top, y, half, isDetailed }: RoundProps) {
 function Picture({
   facts: { broker, fan, rounds, span, workers: staff },
   width,
-  height,
+  height: fullHeight,
   time,
 }: PictureProps<Deliveries>) {
   const { isForChild, dialFor } = useEnvironment();
-  const [isWide, isTall] = [width > 500, height > 250];
+  const [isWide, isTall] = [width > 500, fullHeight > 250];
+  const strip = isTall ? (isWide ? 92 : 68) : 0;
+  const height = fullHeight - strip;
   const [left, right] = [
     isWide ? (isTall ? 92 : 126) : 66,
     width - (isTall ? 16 : isWide ? 118 : 74),
@@ -191,7 +196,7 @@ function Picture({
   const size = isWide ? 17 : 13;
   return (
     <>
-      <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
+      <Scenery width={width} height={fullHeight} rx={10} fill={SCENERY.wall} />
       <rect
         x={2}
         y={2}
@@ -216,12 +221,12 @@ function Picture({
           <path d={`M${left} 0 H${right}`} strokeWidth={2} style={{ stroke: FAINT }} />
         </At>
       ))}
-      {rounds.map((round) => (
+      {rounds.map((round, i) => (
         <Trip
           key={round.sent}
           {...{ round, time, xAt, top, half }}
           y={yOf(round.worker)}
-          isDetailed={isTall}
+          isDetailed={isTall && i === 0}
         />
       ))}
       {isTall && original?.acked !== undefined && late > 0 && (
@@ -245,17 +250,22 @@ function Picture({
           size={13}
         />
       )}
-      {repeat?.received !== undefined && xAt(repeat.received) - left > 12.5 * size && (
+      {repeat?.received !== undefined && (isTall || xAt(repeat.received) - left > 12.5 * size) && (
         <Bubble
           x={xAt(repeat.received) - 4}
           y={yOf(repeat.worker)}
           side="left"
-          text={`Starts ${fan}’s job again`}
+          text={isTall && !isWide ? "Starts over" : `Starts ${fan}’s job again`}
           hue="warning"
           size={size}
         />
       )}
       <Handle setting="set visibility" at={(timeout) => [xAt(start + timeout), top - half - 6]} />
+      {isTall && (
+        <At y={height}>
+          <Inbox fan={fan} tickets={tickets.length} width={width} height={strip} />
+        </At>
+      )}
       {!isTall && (
         <At x={(right + width) / 2 + 3} y={height / 2}>
           <Person
@@ -282,8 +292,8 @@ export default {
   sizes: [
     [720, 190],
     [360, 170],
-    [720, 400],
-    [370, 300],
+    [720, 450],
+    [370, 330],
   ],
   describe: ({ facts: { fan, rounds } }) =>
     `Deliveries of ${fan}’s job: ${rounds.length}. Tickets sent: ${rounds.filter(({ done }) => done).length}. ` +

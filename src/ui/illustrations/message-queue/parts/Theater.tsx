@@ -72,7 +72,7 @@ interface GuestProps {
   /** The width that the fan may take up. The more there is, the more is said about them. */
   readonly room: number;
   readonly height: number;
-  /** Whether the queue has stopped moving, which worries those who wait. */
+  /** Whether the queue or the fan's own job is stuck, which worries a fan who waits. */
   readonly isStalled: boolean;
   /** Whether a small fan's name also says how many tickets they got, if that's too many. */
   readonly showsCount: boolean;
@@ -225,8 +225,8 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
   const caption = [waiting > 0 && `${waiting} waiting`, hasLost && "some lost"]
     .filter(Boolean)
     .join(", ");
-  const clogs = queue.filter(({ isPoison, tries }) => isPoison && tries > 0).length;
-  const isStalled = queue.length > capacity || clogs >= desks.length;
+  const clogs = queue.filter(({ isPoison, tries }) => isPoison && tries > 0);
+  const isStalled = queue.length > capacity || clogs.length >= desks.length;
   const { isForChild } = useEnvironment();
   const door = width > 500 ? 64 : 40;
   const side = (width - door) / 2;
@@ -335,7 +335,7 @@ export function Theater({ facts, width, height, isUnseen }: TheaterProps) {
               fan={fan}
               room={room}
               height={tall}
-              isStalled={isStalled}
+              isStalled={isStalled || clogs.some(({ name }) => name === fan.name)}
               rows={rows}
               isSaved={isRescued(fan, facts)}
               showsCount={isLab || room > 50}
