@@ -79,7 +79,7 @@ function Picture({ facts, width, height, messages }: PictureProps<Siege>) {
             )}
             {isWeighed && (
               <At x={to[0]} y={0.67 * height} scale={scale}>
-                <Balance votes={votes} />
+                <Balance votes={votes} liars={liar.isTraitor ? [liar.id] : []} />
               </At>
             )}
             {isWeighed && (

@@ -1,7 +1,9 @@
 /** The signed orders that reach the first lieutenant, as scrolls. Each round requires one more seal. */
 import type { Scrolls, SignedOrder } from "../../../protocols/byzantine-generals/siege.ts";
 import {
+  Arrow,
   At,
+  Bubble,
   Chip,
   color,
   Crown,
@@ -12,12 +14,13 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Battle } from "./parts/Battle.tsx";
 import { HUES, Officer, Seal, SecondSeal, Token } from "./parts/Props.tsx";
 import { planIn } from "./parts/trips.ts";
 
 /** `half` is half of a scroll's width, and `line` is the height of each of its rows. */
-const WIDE = { half: 92, top: 58, line: 50, person: 76, font: 16 };
-const NARROW = { half: 56, top: 48, line: 36, person: 48, font: 13 };
+const WIDE = { half: 92, top: 120, line: 38, person: 70, font: 16 };
+const NARROW = { half: 56, top: 96, line: 27, person: 46, font: 13 };
 
 /** Returns each round's order. The last may be one that a traitor forwarded late, and that wasn't accepted. */
 function ordersIn({ facts, messages }: PictureProps<Scrolls>): readonly (SignedOrder | null)[] {
@@ -40,18 +43,51 @@ function Picture(picture: PictureProps<Scrolls>) {
   const isWide = width > 500;
   const { half, top, line, person, font } = isWide ? WIDE : NARROW;
   const orders = ordersIn(picture);
-  const generals = [...lieutenants, commander];
+  const reader = lieutenants[0]!;
+  // The commander sends the first scroll, and each other lieutenant forwards one of the rest.
+  const senders = [commander, ...lieutenants.slice(1)];
+  const moodOf = (isTraitor: boolean) =>
+    !outcome ? "neutral" : isTraitor === (outcome === "split") ? "happy" : "sad";
+  const isShort = (order: SignedOrder | null, round: number) =>
+    order !== null && order.signers.length <= round;
+  const floor = height - person / 2 - 20;
   const length = line * 4 + 12;
-  const seal = (isWide ? 0.68 : 0.56) * line;
+  const seal = 0.78 * line;
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.grass} />
       {orders.map((order, round) => {
-        const isRejected = order !== null && order.signers.length <= round;
+        const isRejected = isShort(order, round);
+        const sender = senders[round];
+        const x = (width * (round + 0.5)) / orders.length;
+        const toReader = width / 2 - x;
         return (
-          <At key={round} x={(width * (round + 0.5)) / orders.length} y={top}>
+          <At key={round} x={x} y={top}>
+            {sender && (
+              <At y={-0.42 * person}>
+                <Officer
+                  id={sender.id}
+                  size={person}
+                  hasHorns={sender.isTraitor}
+                  mood={moodOf(sender.isTraitor)}
+                />
+                {sender === commander && <Crown y={-0.56 * person} size={0.36 * person} />}
+              </At>
+            )}
+            {order && !isRejected && (
+              <Arrow
+                from={[0, length + 34]}
+                to={
+                  toReader === 0
+                    ? [0, floor - top - person / 2 - 5]
+                    : [toReader - Math.sign(toReader) * 0.6 * person, floor - top]
+                }
+                hue={HUES[order.plan]}
+                width={3}
+              />
+            )}
             <Text
-              y={-top / 2 - 2}
+              y={1.4 * font - top}
               text={`Round ${round + 1}\nneeds ${round + 1} ${round === 0 ? "seal" : "seals"}`}
               size={font}
             />
@@ -112,9 +148,10 @@ function Picture(picture: PictureProps<Scrolls>) {
                   );
                 })}
                 <Chip
-                  y={length + 0.48 * line}
+                  y={length + 20}
                   text={isRejected ? "ignored" : "accepted"}
-                  hue={isRejected ? "gray" : "good"}
+                  hue={isRejected ? "bad" : "good"}
+                  look={isRejected ? "solid" : "soft"}
                   size={font}
                 />
               </>
@@ -122,25 +159,35 @@ function Picture(picture: PictureProps<Scrolls>) {
           </At>
         );
       })}
-      {generals.map(({ id, isTraitor, obeys }, i) => (
-        <At key={id} x={(width * (i + 0.5)) / generals.length} y={height - person / 2 - 22}>
-          <Officer
-            id={id}
-            size={person}
-            hasHorns={isTraitor}
-            mood={!outcome ? "neutral" : isTraitor === (outcome === "split") ? "happy" : "sad"}
-          />
-          {id === commander.id && <Crown y={-0.56 * person} size={0.36 * person} />}
-          {obeys && !isWide && <Text y={-person / 2 - 9} text={id} size={13} />}
-          <Chip
-            y={person / 2 + 6}
-            text={obeys ? `${isWide ? `${id} ` : ""}${obeys}s` : id}
-            hue={isTraitor ? "bad" : obeys ? HUES[obeys] : "gray"}
-            look={obeys ? "solid" : "soft"}
+      <At x={width / 2} y={floor}>
+        <Officer
+          id={reader.id}
+          size={person}
+          hasHorns={reader.isTraitor}
+          mood={moodOf(reader.isTraitor)}
+        />
+        <Chip
+          y={person / 2 + 6}
+          text={reader.obeys ? `${reader.id} ${reader.obeys}s` : reader.id}
+          hue={reader.obeys ? HUES[reader.obeys] : "gray"}
+          look={reader.obeys ? "solid" : "soft"}
+          size={13}
+        />
+        {orders.some(isShort) && (
+          <Bubble
+            x={person / 2}
+            y={-8}
+            side="right"
+            text={"Nice try! You’re\none seal short."}
             size={13}
           />
+        )}
+      </At>
+      {isWide && (
+        <At x={width - 90} y={height - 26}>
+          <Battle facts={facts} />
         </At>
-      ))}
+      )}
     </g>
   );
 }

@@ -19,30 +19,32 @@ import { Battle } from "./parts/Battle.tsx";
 import { featuredColumn } from "./parts/featured-column.ts";
 import { Face, HUES, Officer, Token } from "./parts/Props.tsx";
 import { tallyOf } from "./parts/Votes.tsx";
+import { Weighing } from "./parts/Weighing.tsx";
 
 /** `left` is the room for the rows' labels. */
 const WIDE = { left: 124, top: 50, step: 34, votes: 312, person: 70, size: 16 };
 const NARROW = { left: 68, top: 44, step: 24, votes: 233, person: 48, size: 13 };
 
-function Picture({ facts, width, height, deciding }: PictureProps<Reports>) {
+/** Draws the reports as a table, so that the learner has to do the counting. */
+function Notes({ facts, width, height, deciding }: PictureProps<Reports>) {
   const { id, order, branches, obeys, traitors, army } = facts;
   const { left, top, step, votes, person, size } = width > 500 ? WIDE : NARROW;
   const { you } = useEnvironment();
   // The learner works out the first lieutenant's majority, and then all the others together.
   const isFirstCounted = branches.every(({ result }) => result);
-  const isRevealed = (i: number) => you === null || obeys !== null || (i === 0 && isFirstCounted);
+  const isRevealed = (i: number) => obeys !== null || (i === 0 && isFirstCounted);
   const columns = [
     { about: order.from, versions: [order], result: order.plan },
     ...branches.map((branch, i) => (isRevealed(i) ? branch : { ...branch, result: null })),
   ];
   const tally = tallyOf(columns.map(({ about, result }) => ({ from: about, plan: result })));
   // In a role-play, the learner sees the traitors only once their lieutenant has decided.
-  const exposed = you === null || (obeys && deciding === null) ? traitors : [];
+  const exposed = obeys && deciding === null ? traitors : [];
   const isFooled = !traitors.includes(order.from) && obeys !== null && obeys !== order.plan;
   // The first row is what the lieutenant heard directly, and each other row is what one witness passed on.
   const rows = [id, ...branches.map(({ about }) => about)];
   const yOf = (row: number) => top + step * (row + 0.5);
-  const featured = featuredColumn(facts, you !== null);
+  const featured = featuredColumn(facts, true);
   const room = (width - left - 6) / columns.length;
   const floor = height - person / 2 - 8;
   return (
@@ -206,6 +208,10 @@ function Picture({ facts, width, height, deciding }: PictureProps<Reports>) {
       />
     </g>
   );
+}
+
+function Picture(picture: PictureProps<Reports>) {
+  return useEnvironment().you === null ? <Weighing {...picture} /> : <Notes {...picture} />;
 }
 
 export default {

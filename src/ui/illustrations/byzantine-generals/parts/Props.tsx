@@ -70,7 +70,7 @@ export function Token({ plan, size, ...place }: Placed & { readonly plan: Plan |
   );
 }
 
-function Horns() {
+export function Horns() {
   return (
     <path
       d="M-19 -27 Q-31 -38 -24 -53 Q-20 -41 -9 -37 Z M19 -27 Q31 -38 24 -53 Q20 -41 9 -37 Z"

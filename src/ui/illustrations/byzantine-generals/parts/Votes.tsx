@@ -26,6 +26,10 @@ export function Votes({ votes, room, largest, isSigned, commander, liars }: Vote
   const cell = Math.min(largest, room / columns);
   const width = cell * columns;
   const size = (hasFaces ? 0.9 : 0.78) * cell;
+  // A crowded board groups equal votes and puts the liars' votes last, so that it's easy to count.
+  const rankOf = ({ from, plan }: Vote) =>
+    liars.includes(from) ? 3 : plan === "attack" ? 0 : plan ? 1 : 2;
+  const sorted = hasFaces ? votes : votes.toSorted((a, b) => rankOf(a) - rankOf(b));
   return (
     <g>
       <rect
@@ -36,41 +40,48 @@ export function Votes({ votes, room, largest, isSigned, commander, liars }: Vote
         strokeWidth={1.6}
         style={{ fill: SCENERY.paper, stroke: EDGE }}
       />
-      {votes.map(({ from, plan, isForged, isAssumed }, i) => (
-        <At
-          key={from}
-          x={cell * ((i % columns) + 0.5) - width / 2}
-          y={3 + cell * (hasFaces ? 1.28 : 0.5 + Math.floor(i / columns))}
-        >
-          {hasFaces && (
-            <Explained
-              as="Face on a board: the source of the vote below it"
-              forChild="Little face: who said it"
-            >
-              <Head id={from} mood="neutral" y={-0.82 * cell} size={0.62 * cell} />
+      {votes
+        .map((vote) => ({ ...vote, i: sorted.indexOf(vote) }))
+        .map(({ i, from, plan, isForged, isAssumed }) => (
+          <At
+            key={from}
+            x={cell * ((hasFaces ? i : Math.floor(i / 2)) + 0.5) - width / 2}
+            y={3 + cell * (hasFaces ? 1.28 : 0.5 + (i % 2))}
+          >
+            {hasFaces && (
+              <Explained
+                as="Face on a board: the source of the vote below it"
+                forChild="Little face: who said it"
+              >
+                <Head id={from} mood="neutral" y={-0.82 * cell} size={0.62 * cell} />
+              </Explained>
+            )}
+            {hasFaces && from === commander && <Crown y={-1.12 * cell} size={0.42 * cell} />}
+            {!hasFaces && liars.includes(from) && (
+              <Explained as="Red ring: a traitor’s report" forChild="Red ring: what a fibber said">
+                <circle
+                  r={0.48 * cell}
+                  strokeWidth={0.08 * cell}
+                  style={{ fill: "none", stroke: color("bad") }}
+                />
+              </Explained>
+            )}
+            <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
+              {isAssumed && <Token plan={null} size={size} />}
+              <At opacity={isForged || isAssumed ? 0.4 : 1}>
+                <Token plan={plan} size={size} />
+              </At>
             </Explained>
-          )}
-          {hasFaces && from === commander && <Crown y={-1.12 * cell} size={0.42 * cell} />}
-          {!hasFaces && liars.includes(from) && (
-            <Explained as="Red ring: a traitor’s report" forChild="Red ring: what a fibber said">
-              <circle
-                r={0.48 * cell}
-                strokeWidth={0.08 * cell}
-                style={{ fill: "none", stroke: color("bad") }}
+            {isSigned && plan && (
+              <Seal
+                isBroken={isForged === true}
+                x={0.12 * cell}
+                y={0.52 * cell}
+                size={0.56 * cell}
               />
-            </Explained>
-          )}
-          <Explained as={isAssumed === true && "Default vote: no message arrived in time"}>
-            {isAssumed && <Token plan={null} size={size} />}
-            <At opacity={isForged || isAssumed ? 0.4 : 1}>
-              <Token plan={plan} size={size} />
-            </At>
-          </Explained>
-          {isSigned && plan && (
-            <Seal isBroken={isForged === true} x={0.12 * cell} y={0.52 * cell} size={0.56 * cell} />
-          )}
-        </At>
-      ))}
+            )}
+          </At>
+        ))}
     </g>
   );
 }
