@@ -17,6 +17,7 @@ import {
 import { Client } from "../primary-backup/parts/People.tsx";
 import { Lawn } from "./parts/Lawn.tsx";
 import { CLIENTS, isSpoken, NARROW, Network, WIDE, withPendingWrites } from "./parts/Network.tsx";
+import { OldPrimary } from "./parts/OldPrimary.tsx";
 import { remarksOnDisk } from "./parts/remarks.ts";
 import { Server } from "./parts/Server.tsx";
 import { TurnedAway } from "./parts/TurnedAway.tsx";
@@ -56,14 +57,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     ({ id, role }) => role === "primary" && nodeOf(id)?.status === "up",
   );
   // The rivals stop boasting once the story moves on to the disk.
-  const boasts = hasPhones && isStory && !isForChild && rivals.length > 1 && !facts.uploads["c2"];
+  const hasRoom = hasPhones || facts.uploads["c1"]?.photo === "Puppy";
+  const boasts = hasRoom && isStory && !isForChild && rivals.length > 1 && !facts.uploads["c2"];
   const isRefused = ({ id, role }: Keeper) =>
     isStory &&
     role === "asking" &&
     vote?.to === id &&
     vote.fate === "arrived" &&
     vote.label.startsWith("no");
-  const retry = boasts && vote?.label.startsWith("yes") ? facts.campaigns[vote.to] : undefined;
+  const retry =
+    boasts && isWide && vote?.label.startsWith("yes") ? facts.campaigns[vote.to] : undefined;
   const network = (
     <Network
       facts={facts}
@@ -157,12 +160,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
             id !== "n3" && (
               <Bubble
                 key={id}
-                x={places[id]![0] + (id === "n1" ? -56 : 56)}
-                y={places[id]![1] + 24}
-                side={id === "n1" ? "left" : "right"}
+                x={places[id]![0] + (id === "n1" ? -1 : 1) * (isWide ? 56 : -8)}
+                y={places[id]![1] + (isWide ? 24 : -58)}
+                {...(isWide && { side: id === "n1" ? ("left" as const) : ("right" as const) })}
                 text={"I’m in\ncharge!"}
                 hue="bad"
-                size={15}
+                size={isWide ? 15 : 13}
               />
             ),
         )}
@@ -191,6 +194,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           </At>
         ))}
       {!isLab && network}
+      {isStory && !isForChild && <OldPrimary facts={facts} isWide={isWide} />}
       {isStory && hasFenceHeld && (
         <At x={isWide ? 660 : 42} y={isWide ? 384 : 284}>
           <Mark kind="check" y={isWide ? -26 : -20} size={isWide ? 46 : 28} />

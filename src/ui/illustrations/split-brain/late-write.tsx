@@ -93,6 +93,14 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Album>) 
           <StampedPhoto photo={late.photo} epoch={late.epoch} size={0.82 * photo} />
         </At>
       )}
+      {erased && !isForChild && (
+        <Emblem
+          name="ghost"
+          x={(server + disk) / 2}
+          y={y - (isWide ? 36 : 24)}
+          size={isWide ? 54 : 34}
+        />
+      )}
       {rejected && fence !== null && (
         <Chip
           x={gate - (isWide ? 44 : -24)}

@@ -6,10 +6,10 @@ import {
   Chip,
   Clickable,
   color,
+  Explained,
   FAINT,
   SCENERY,
   Scenery,
-  tint,
   useEnvironment,
   type Drawing,
   type PictureProps,
@@ -41,33 +41,19 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
   const majority = Math.floor(all.length / 2) + 1;
   const reachOf = (a: (typeof all)[number]) =>
     running.filter((b) => a === b || !isCutEitherWay(a.keeper.id, b.keeper.id));
-  // A side includes its neighbors' neighbors, but a candidate gets votes only over its own links.
-  const sides = running
-    .map((a) => running.filter((b) => reachOf(a).some((via) => reachOf(via).includes(b))))
-    .filter((side, i) => side[0] === running[i] && side.length < running.length)
-    .map((side) => ({
-      points: side.map(({ x, y }) => `${x} ${y}`).join(" L"),
-      votes: side.length,
-      hue: side.length >= majority ? ("bad" as const) : ("warning" as const),
-      x: side.reduce((sum, { x }) => sum + x, 0) / side.length,
-      // A lone server's tally goes under it.
-      y:
-        side.reduce((sum, { y }) => sum + y, 0) / side.length +
-        (side.length === 1 ? 0.94 * body.height : 8),
-    }));
+  // The network is split if a server can't reach another one even through a neighbor.
+  const isSplit = running.some((a) =>
+    running.some((b) => !reachOf(a).some((via) => reachOf(via).includes(b))),
+  );
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      {sides.map(({ points, hue }) => (
-        <path
-          key={points}
-          d={`M${points} Z`}
-          strokeWidth={isWide ? 170 : 100}
-          strokeLinejoin="round"
-          strokeLinecap="round"
-          style={{ fill: "none", stroke: tint(hue, 0.3), opacity: 0.7 }}
-        />
-      ))}
+      <Chip
+        x={isWide ? 112 : 62}
+        y={isWide ? 28 : 20}
+        text={isWide ? `A crown takes ${majority} votes` : `${majority} votes to win`}
+        size={isWide ? 17 : 13}
+      />
       {running.flatMap((a, i) =>
         running.slice(i + 1).map((b) => {
           const isCut = isCutEitherWay(a.keeper.id, b.keeper.id);
@@ -75,16 +61,17 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
             <path
               key={a.keeper.id + b.keeper.id}
               d={`M${a.x} ${a.y} L${b.x} ${b.y}`}
-              strokeWidth={isCut ? 2 : 4}
+              strokeWidth={isCut ? 1.5 : 5}
+              opacity={isCut && isSplit ? 0.45 : 1}
               strokeDasharray={isCut ? "3 7" : undefined}
-              style={{ stroke: isCut ? color("bad") : FAINT }}
+              style={{ stroke: isCut ? color("bad") : isSplit ? color("blue") : FAINT }}
             />
           );
         }),
       )}
-      {isWide && isVacant && sides.length > 0 && (
+      {isWide && isVacant && isSplit && (
         <At x={width / 2} y={0.75 * height}>
-          <Throne isAbandoned={sides.every(({ votes }) => votes < majority)} />
+          <Throne isAbandoned={running.every((a) => reachOf(a).length < majority)} />
         </At>
       )}
       {all.map(({ keeper, x, y }) => (
@@ -96,8 +83,8 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
             {...body}
           >
             <Server
-              // Each side has one tally, because votes from different epochs would look like double voting.
-              keeper={sides.length > 0 ? { ...keeper, votes: [] } : keeper}
+              // A split shows only the possible votes, because votes from different epochs would look like double voting.
+              keeper={isSplit ? { ...keeper, votes: [] } : keeper}
               voters={all.length}
               isWide={isWide}
               time={time}
@@ -121,22 +108,28 @@ function Picture({ facts, width, height, time }: PictureProps<readonly Keeper[]>
             ))}
         </At>
       ))}
-      {sides.map(({ points, votes, hue, x, y }) => (
-        <Chip
-          key={points}
-          // A large side's tally moves toward the middle to clear its servers.
-          x={votes > 2 ? (x + width / 2) / 2 : x}
-          y={votes > 2 ? (y + height / 2) / 2 : y}
-          text={
-            isWide
-              ? `${votes} ${votes === 1 ? "vote" : "votes"}, needs ${majority}`
-              : `${votes} of ${majority}`
-          }
-          hue={hue}
-          look="solid"
-          size={isWide ? 17 : 13}
-        />
-      ))}
+      {isSplit &&
+        running.map((server) => {
+          const votes = reachOf(server).length;
+          // A link passes under the top server, so its tally goes beside it.
+          const isTop = server === all[0];
+          return (
+            <Explained
+              key={server.keeper.id}
+              as="Possible votes: a server’s own, plus one per working link"
+              forChild="Votes: one for yourself, plus one for each friend you can call"
+            >
+              <Chip
+                x={server.x + (isTop ? (isWide ? 130 : 84) : 0)}
+                y={server.y + (isTop ? -12 : isWide ? 62 : 44)}
+                text={`can get ${votes}${isWide ? (votes === 1 ? " vote" : " votes") : ""}`}
+                hue={votes < majority ? "gray" : "warning"}
+                look="solid"
+                size={isWide ? 16 : 13}
+              />
+            </Explained>
+          );
+        })}
     </>
   );
 }

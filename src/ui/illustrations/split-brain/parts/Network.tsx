@@ -246,19 +246,28 @@ export function Network({
     writes.length === 2 &&
     blockOf(writes[0]!) === blockOf(writes[1]!) &&
     writes.filter((one) => cargoOf(one)?.photo === erased?.photo).length === 1;
+  // A voter that still hears the primary gets an arrow for those heartbeats, from the request to the refusal.
+  const heard = (isLab || isChallenge || you !== null ? [] : latest).flatMap(
+    ({ label, from, to }) => {
+      const isRequest = label.startsWith("vote");
+      const voter = isRequest ? to : from;
+      const primary = isRequest
+        ? keepers.find(({ id, role }) => role === "primary" && nodeOf(id)?.status === "up")?.id
+        : /^no, I hear (n\d)$/.exec(label)?.[1];
+      return primary === undefined || primary === voter || isCut(primary, voter)
+        ? []
+        : [{ primary, voter }];
+    },
+  );
   const shown = isLab
     ? [...flying.filter(isHeartbeat), ...photos]
     : flying.filter(
         (one) =>
           !isHeartbeat(one) ||
           (!isCut(one.from, one.to) &&
+            !heard.some(({ voter }) => voter === one.to) &&
             !keepers.some(({ id, role }) => id === one.from && role === "standby")),
       );
-  // A voter that refuses because it hears the primary gets an arrow for those heartbeats.
-  const heard = (isLab || isChallenge || you !== null ? [] : latest).flatMap(({ label, from }) => {
-    const primary = /^no, I hear (n\d)$/.exec(label)?.[1];
-    return primary === undefined || isCut(primary, from) ? [] : [{ primary, voter: from }];
-  });
   const road = endsOf("n1", "disk");
   const [signX, signY] = along(road.from, road.to, 0.5);
   return (
@@ -338,6 +347,11 @@ export function Network({
           label={isWide ? (isForChild ? "I’m awake!" : "heartbeats") : undefined}
         />
       ))}
+      {!isWide &&
+        heard.map(({ primary, voter }) => {
+          const [x, y] = along(places[primary]!, places[voter]!, 0.5);
+          return <Emblem key={voter} name="green-heart" x={x} y={y} size={20} />;
+        })}
       {writes.map((write) => {
         const block = isWide && !isForChild ? blockOf(write) : undefined;
         const isErased = cargoOf(write)?.photo === erased?.photo;
@@ -370,12 +384,17 @@ export function Network({
         return (
           <At key={message.id} x={x + shift} y={y}>
             {cargo &&
-              isWide &&
+              (isWide || !isChallenge) &&
               !isLab &&
               !isForChild &&
               nodeOf(message.from)?.status === "crashed" && (
                 <Explained as="Ghost: a write whose sender is already down">
-                  <Emblem name="ghost" x={60} y={-8} size={54} />
+                  <Emblem
+                    name="ghost"
+                    x={isWide ? 60 : 44}
+                    y={isWide ? -8 : 4}
+                    size={isWide ? 54 : 26}
+                  />
                 </Explained>
               )}
             {cargo && (
