@@ -36,6 +36,7 @@ import { Remark } from "./parts/Remark.tsx";
 import { Requests } from "./parts/Requests.tsx";
 import { ServerFace } from "./parts/ServerFace.tsx";
 import { CLIENTS, Terminal } from "./parts/Terminal.tsx";
+import { Timeout } from "./parts/Timeout.tsx";
 import { Wires } from "./parts/Wires.tsx";
 
 interface RowProps {
@@ -228,7 +229,7 @@ function lossesAt(id: string, messages: readonly Traveler[]): readonly Traveler[
 
 function Picture(props: PictureProps<Airport>) {
   const { facts, width, height, time, messages, deciding } = props;
-  const { isForChild, isCut, isCutEitherWay, you } = useEnvironment();
+  const { isForChild, isChallenge, isCut, isCutEitherWay, you } = useEnvironment();
   const layout = useLayout(props);
   const { isWide, isCrowded, terminal, server, left, right, span, top, bottom, yOf } = layout;
   const { desks, isLab } = facts;
@@ -375,7 +376,7 @@ function Picture(props: PictureProps<Airport>) {
             desk={desk}
             layout={layout}
             winners={winnersIn(facts)}
-            losses={isLab || desk.role === "down" ? [] : lossesAt(desk.id, messages)}
+            losses={isLab || isChallenge || desk.role === "down" ? [] : lossesAt(desk.id, messages)}
             arrivals={internal
               .filter(
                 ({ to, fate, label }) =>
@@ -425,6 +426,7 @@ function Picture(props: PictureProps<Airport>) {
           height={82}
         />
       )}
+      <Timeout {...{ desks, time, left, right, yOf }} />
       <ClusterSize
         count={desks.length}
         x={server}

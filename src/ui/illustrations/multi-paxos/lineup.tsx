@@ -238,9 +238,7 @@ function Picture(picture: PictureProps<Airport>) {
   return (
     <g>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.wall} />
-      {you === null && (
-        <Flight desks={facts.desks} width={width} height={ROWS.quorums.sky * height} />
-      )}
+      {you === null && <Flight facts={facts} width={width} height={ROWS.quorums.sky * height} />}
       {you === null && <Bands {...picture} />}
       {deciding !== null && <Reports {...picture} />}
       {isUntested && <Survivors {...picture} />}

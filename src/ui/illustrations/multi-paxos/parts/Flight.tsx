@@ -1,5 +1,5 @@
 /** This file draws the seating chart as a plane. Rival leaders each get a plane of their own. */
-import type { Desk } from "../../../../protocols/multi-paxos/airport.ts";
+import type { Airport } from "../../../../protocols/multi-paxos/airport.ts";
 import {
   At,
   Chip,
@@ -105,12 +105,12 @@ function Airliner({ seats, length, isFlying, isUpset }: AirlinerProps) {
 }
 
 interface FlightProps {
-  readonly desks: readonly Desk[];
+  readonly facts: Airport;
   readonly width: number;
   readonly height: number;
 }
 
-export function Flight({ desks, width, height }: FlightProps) {
+export function Flight({ facts: { desks, members }, width, height }: FlightProps) {
   const { nodeOf, isCutEitherWay } = useEnvironment();
   const scale = height / SKY;
   const [room, isWide] = [width / scale, width > 500];
@@ -123,9 +123,14 @@ export function Flight({ desks, width, height }: FlightProps) {
   // A crash takes no one off the plane, so the fullest chart counts.
   const owners = hasRivals ? leaders : desks.toSorted((a, b) => b.applied - a.applied).slice(0, 1);
   const isSplit = isCutEitherWay(desks[0]!.id, desks.at(-1)!.id);
-  const isFlying =
-    !isSplit && leaders.length === 1 && seatsOn(leaders[0]!, bookings)[0]?.state === "seated";
   const isBoarding = !bookings[0]!.isConfirmed;
+  // Bob arrives when a takeover follows Alice's booking, and the plane waits for him.
+  const hasBob = hasRivals || (!isBoarding && members.promised.length > 0);
+  const passengers = hasBob ? bookings : bookings.slice(0, 1);
+  const isFlying =
+    !isSplit &&
+    leaders.length === 1 &&
+    seatsOn(leaders[0]!, passengers).every(({ state }) => state === "seated");
   const planes = hasRivals ? [0.2, isWide ? 0.7 : 0.64] : [isBoarding && !isWide ? 0.68 : 0.5];
   return (
     <>
@@ -154,17 +159,25 @@ export function Flight({ desks, width, height }: FlightProps) {
                   size={13}
                 />
               )}
+              {isFlying && hasBob && (
+                <Chip
+                  y={SKY - 12}
+                  text={`${leaders[0]!.id}’s chart: ${leaders[0]!.bags.flatMap((bag, k) => (bag ? `${bag.name} (slot ${k + 1})` : [])).join(", ")}`}
+                  hue="good"
+                  look="solid"
+                  size={13}
+                />
+              )}
             </At>
           );
         })}
-        {bookings.map(
+        {passengers.map(
           ({ id, isConfirmed }, i) =>
-            !isConfirmed &&
-            (i === 0 || hasRivals) && (
+            !isConfirmed && (
               <At key={id} x={i === 0 ? 30 : room - 30} y={RUNWAY - 28}>
                 <Person id={id} size={56} />
                 <Text y={40} text={id} size={13} />
-                {!hasRivals && <Speech id={id} x={24} y={-8} side="right" max={80} size={13} />}
+                {!hasBob && <Speech id={id} x={24} y={-8} side="right" max={80} size={13} />}
               </At>
             ),
         )}

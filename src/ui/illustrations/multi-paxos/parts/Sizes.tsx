@@ -63,15 +63,6 @@ export function QuorumSizes({
         </Explained>
       )}
       <Handle setting="set quorum" at={(size) => [4 + 0.5 * span, edgeOf(size)]} isBare />
-      {/* A quorum can't be empty, but the handle still needs two distinct stops. */}
-      <Handle
-        setting="set overlap"
-        at={(extra) => [
-          4 + 1.5 * span,
-          edgeOf(Math.min(desks.length - 0.9, Math.max(0.3, phase2 - extra))),
-        ]}
-        isBare
-      />
     </>
   );
 }
