@@ -18,8 +18,8 @@ import {
   backlog,
   bill,
   examples,
-  slow,
   store,
+  storeViews,
   timeAtServer,
 } from "../../protocols/load-balancing/pictures.ts";
 import { balancingInvariants } from "../../protocols/load-balancing/invariants.ts";
@@ -134,7 +134,7 @@ export const scenario = lesson({
     backlog,
     bill,
     timeAtServer,
-    slow,
+    ...storeViews,
     ...examples,
   ],
   faults: { ...DEFAULT_FAULTS, stall: true, loss: 0, duplication: 0, down: 2 },

@@ -70,7 +70,11 @@ function jobsAt(node: World["nodes"][number]) {
   return server ? [...server.served.flatMap((job) => job ?? []), ...server.queue] : [];
 }
 
-function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | null {
+function drawStore(
+  world: World,
+  heading?: Partial<Pick<Illustration, "name" | "title">>,
+  extra?: Partial<Store>,
+): Illustration<Store> | null {
   if (serversIn(world).length > MAX_SERVERS) return null;
   const balancer = balancerOf(world);
   const counters = serversIn(world).map((node, i): Counter => {
@@ -98,6 +102,7 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
     type: "illustration",
     name: "load-balancing/store",
     title: "Who waits where?",
+    ...heading,
     facts: {
       counters,
       algorithm,
@@ -112,10 +117,15 @@ function drawStore(world: World, extra?: Partial<Store>): Illustration<Store> | 
 }
 
 export const store = figureMetric("store", (world) => drawStore(world));
-export const slow = figureMetric("slow", (world): Illustration<Store> | null => {
-  const picture = drawStore(world);
-  return picture && { ...picture, name: "load-balancing/slow" };
-});
+/** These pictures draw the store's facts in other ways. */
+export const storeViews = [
+  figureMetric("sale", (world) => drawStore(world, { name: "load-balancing/sale" })),
+  figureMetric("slow", (world) => drawStore(world, { name: "load-balancing/slow" })),
+  figureMetric("crowds", (world) => drawStore(world, { name: "load-balancing/crowds" })),
+  figureMetric("checks", (world) =>
+    drawStore(world, { name: "load-balancing/checks", title: "Who’s still there?" }),
+  ),
+];
 
 const { defineMetric } = defineChecks<typeof logEvents, BalancerMessage>();
 
@@ -135,7 +145,8 @@ export const backlog = defineMetric<readonly Sample[]>({
       : [...samples.slice(1 - MAX_SAMPLES), { time: world.time, length, algorithm }];
   },
   read: () => [],
-  figure: (samples, world) => drawStore(world, { backlog: samples }),
+  figure: (samples, world) =>
+    drawStore(world, { name: "load-balancing/backlog" }, { backlog: samples }),
 });
 
 /** The request on the bill, and the most recent responses that servers sent. */
@@ -173,6 +184,7 @@ export const bill = defineMetric<Payment>({
     const hasBill = charges[1] || world.settings.parameters["workload"] === "off";
     return drawStore(
       world,
+      { name: "load-balancing/bill" },
       hasBill ? { charges, ...(charges[0] && { payer: customerOf(payment.id) }) } : {},
     );
   },
@@ -202,10 +214,6 @@ export const examples = [
   }),
   fixedPicture("layers", { name: "load-balancing/layers", title: "What can a balancer see?" }),
   fixedPicture("picks", { name: "load-balancing/picks", title: "25 more customers" }),
-  fixedPicture("checks", {
-    name: "load-balancing/checks",
-    title: "Health checks: two misses take a server out",
-  }),
   fixedPicture("sticky", { name: "load-balancing/visit", title: "Hana’s cart" }),
   fixedPicture("standby", { name: "load-balancing/standby", title: "A spare balancer" }),
 ];

@@ -1,4 +1,5 @@
 /** The store: customers come in at the door, and the balancer sends each one down a checkout to a server. */
+import type { PropsWithChildren } from "react";
 import type { Counter, Store } from "../../../protocols/load-balancing/pictures.ts";
 import {
   along,
@@ -25,7 +26,6 @@ import {
   type Point,
   type Traveler,
 } from "../kit/index.ts";
-import { Backlog } from "./parts/Backlog.tsx";
 import { Checkout, checkoutLayout, LONG_LINE, Usher } from "./parts/Checkout.tsx";
 import { Complaint } from "./parts/Complaint.tsx";
 import { Walker } from "./parts/Customer.tsx";
@@ -33,11 +33,10 @@ import { Gauge } from "./parts/Gauge.tsx";
 import { Lever, useLever } from "./parts/Lever.tsx";
 import { Message } from "./parts/Message.tsx";
 import { comparedCount, servedBy, strandedAt } from "./parts/outcomes.ts";
-import { PRICE, Receipt } from "./parts/Receipt.tsx";
 import { Awning, Rope } from "./parts/Shopfront.tsx";
 import { Sign } from "./parts/Sign.tsx";
 
-const ALGORITHMS: Readonly<Record<string, string>> = {
+export const ALGORITHMS: Readonly<Record<string, string>> = {
   "round-robin": "Round robin",
   random: "Random",
   "least-connections": "Least connections",
@@ -51,21 +50,26 @@ const BUBBLE = 110;
 const isCustomer = ({ label }: Traveler) => label.includes(" ");
 const isOutside = ({ from, to }: Traveler) => from === "c1" || to === "c1";
 
-function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Store>) {
+interface StoreProps extends PropsWithChildren<PictureProps<Store>> {
+  /** The label of each charge. */
+  readonly price?: string;
+}
+
+/** Draws the store. A later scene's drawing can add children, which go behind the moving customers. */
+function Picture({ facts, width, height, time, messages, deciding, price, children }: StoreProps) {
   const { you, nodeOf, isLab, isForChild, isChallenge, actionOn } = useEnvironment();
   const { counters, picked, compared, algorithm, charges, payer, load } = facts;
-  const [isWide, isTall] = [width > 500, height > 250];
-  const [checkoutsX, usher] = isWide ? [216, isTall ? 92 : 56] : [122, isTall ? 56 : 40];
+  const isWide = width > 500;
+  const [checkoutsX, usher] = isWide ? [216, 92] : [122, 56];
   const lever = useLever();
   const top = lever ? 29 : 8;
   // The role-play asks before the balancer samples A and C.
   const isSampled = (i: number) =>
-    algorithm === "two-choices" && isTall && (deciding ? [0, 2] : compared).includes(i);
+    algorithm === "two-choices" && (deciding ? [0, 2] : compared).includes(i);
   const isExpecting = (id: string) =>
     messages.some((one) => one.to === id && one.fate === "flying" && isCustomer(one));
-  /** Returns the count on a server's sign. A short picture has no signs, because it omits the requests in flight. */
+  /** Returns the count on a server's sign. */
   const countOf = (counter: Counter, i: number): string | null => {
-    if (!isTall) return null;
     const chosen = deciding ? undefined : counters[picked]?.id;
     if (algorithm === "two-choices")
       return isSampled(i) ? `${comparedCount(counter, chosen, messages)}` : "?";
@@ -75,13 +79,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   const yOf = (i: number) => top + (i + 0.5) * row;
   const checkout = { width: width - checkoutsX - 8, height: row };
   const { size, front } = checkoutLayout(checkout.width, row);
-  const chart = isWide ? { width: 160, height: 90 } : { width: 82, height: 42 };
   const rope = (front - 24) / 4;
   const post = 0.32 * checkoutsX;
   const hub: Point = [post + 0.55 * usher, 0.56 * height];
   // The final challenge puts a sticker in the corner of the balancer's area, which must clear his face.
   const headroom = isChallenge ? 24 : 4;
-  const door = { y: (isTall ? 0.2 : 0.27) * height, half: 0.5 * usher };
+  const door = { y: 0.2 * height, half: 0.5 * usher };
   const signOf = (i: number): Point => [checkoutsX - (isWide ? 14 : 8), yOf(i)];
   /** Returns a message's place: between the door and the balancer, or on the way from there down a checkout. */
   const placeOf = ({ from, to, progress }: Traveler): Point => {
@@ -119,7 +122,6 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
     (!hasResponse && !charges?.[0] && (isLab || out.some(({ id }) => id === from || id === to)));
   const shown = messages.filter(
     (one) =>
-      isTall &&
       // A customer who was charged twice stays at the checkout to complain.
       !(overcharged && one.label === `For ${overcharged}`) &&
       (isCustomer(one) || showsCheck(one)) &&
@@ -136,7 +138,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   // In a quiet store, the latest customer to be served stays at the door.
   const served = messages.findLast(({ to, fate }) => to === "c1" && fate === "arrived");
-  if (served && isCalm && isTall && !overcharged && !shown.some(isCustomer)) shown.push(served);
+  if (served && isCalm && !overcharged && !shown.some(isCustomer)) shown.push(served);
   const isDown = (id: string) => nodeOf(id)?.status === "crashed";
   const isQuiet =
     shown.filter(isCustomer).length <= (isLab ? 1 : 2) && isWide && !shown.filter(isOutside)[1];
@@ -149,20 +151,19 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         (isOut && open.length > 0),
     ) || !!charges?.[1];
   // An old pick would look like the next one, or contradict the counts that have changed since.
-  const keepsArrow = load ? !isTall : atDoor?.to !== "lb";
+  const keepsArrow = !load && atDoor?.to !== "lb";
   const isWalking = (name: string) => shown.some(({ label }) => label.endsWith(name));
   /** Returns how many customers stand in a line, including those whose requests were lost. */
   const lengthOf = ({ id, length, open }: Counter) =>
     deciding || isDown(id) ? open.length : length;
-  const hasTurns = algorithm === "round-robin" && isTall && !load && !facts.hasChecks && !deciding;
+  const hasTurns = algorithm === "round-robin" && !load && !facts.hasChecks && !deciding;
   const free = counters.find(({ length }) => length === 0);
   const isStuck = ({ length }: Counter) =>
     free && isCalm && algorithm === "round-robin" && length > 1;
   const isEnvious = (counter: Counter) =>
     isStuck(counter) && isWide && counter.length <= 3 && !isExpecting(counter.id);
   // The final names its served customers only once every line is empty, so that a failure doesn't look like a win.
-  const showsServed =
-    isCalm && isTall && (!isChallenge || counters.every(({ length }) => length === 0));
+  const showsServed = isCalm && (!isChallenge || counters.every(({ length }) => length === 0));
   /** Returns the customer whom an idle server just served. A payment's checkout shows the charge instead. */
   const servedAt = ({ id, open, isOut }: Counter) =>
     showsServed && !charges && !isOut && !isDown(id) && open.length === 0
@@ -176,10 +177,9 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   };
   // An exercise that cuts links draws each one as a wire down the checkout, in place of the rope.
   const hasWires = !isLab && !!actionOn({ type: "link", from: "lb", to: "s1" });
-  const isRoomy = isWide && isTall && !isLab && !load && !hasWires;
+  const isRoomy = isWide && !isLab && !load && !hasWires;
   /** Returns whether a checkout has a rope, which would crowd a phone's lines or run behind words. */
   const hasRope = (counter: Counter) =>
-    isTall &&
     isWide &&
     !hasWires &&
     !servedAt(counter) &&
@@ -278,7 +278,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           !deciding &&
           (keepsArrow || isExpecting(counter.id)) &&
           !counter.isOut ? (
-            <Arrow from={hub} to={signOf(i)} gap={0.3 * size} hue="blue" width={isTall ? 4.5 : 3} />
+            <Arrow from={hub} to={signOf(i)} gap={0.3 * size} hue="blue" width={4.5} />
           ) : (
             <path
               d={`M${hub.join(" ")} L${signOf(i).join(" ")}`}
@@ -303,7 +303,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               time={time}
               isBusy={load > 0 && (isLab || !isDown("lb"))}
               isHidden={deciding !== null}
-              charge={charges?.includes(counter.id) ? `$${PRICE}` : null}
+              charge={price && charges?.includes(counter.id) ? price : null}
               isOvercharge={charges?.[1] === counter.id}
               hasSign={!isLab && countOf(counter, i) !== null}
             />
@@ -370,7 +370,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         look="solid"
         size={isWide ? 15 : 13}
       />
-      {isTall && isWide && (
+      {isWide && (
         <Text
           x={post}
           y={hub[1] + usher / 2 + 40}
@@ -379,17 +379,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={15}
         />
       )}
-      {isTall && facts.backlog && (
-        <At x={6} y={height - chart.height - 5}>
-          <Backlog
-            samples={facts.backlog}
-            former={ALGORITHMS[facts.backlog[0]?.algorithm ?? algorithm] ?? algorithm}
-            time={time}
-            {...chart}
-          />
-        </At>
-      )}
-      {isTall && hasGauge && !isLab && !isForChild && !lever && !charges && (
+      {hasGauge && !isLab && !isForChild && !lever && !charges && (
         <At x={isWide ? 12 : 4} y={height - 22}>
           <Gauge
             load={load}
@@ -399,7 +389,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           />
         </At>
       )}
-      {isTall && facts.gaveUp > 0 && !isLab && !charges && (lever || !load) && (
+      {facts.gaveUp > 0 && !isLab && !charges && (lever || !load) && (
         <Chip
           x={post + 8}
           y={height - 22}
@@ -409,11 +399,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           size={isWide ? 18 : 13}
         />
       )}
-      {charges && (
-        <At x={post + 8} y={height - 48}>
-          <Receipt charges={charges} />
-        </At>
-      )}
+      {children}
       {shown
         .toSorted((a, b) => Number(isCustomer(a)) - Number(isCustomer(b)))
         .map((message) => {
@@ -444,7 +430,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           );
         })}
       {/* On a phone, customers pass behind the algorithm's name, and a receipt takes its place. */}
-      {isTall && !isWide && !charges && (
+      {!isWide && !charges && (
         <Chip
           x={post + 8}
           y={hub[1] + usher / 2 + (isLab ? 62 : 46)}
@@ -478,7 +464,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
           {isSampled(i) && <Emblem name="eyes" x={0.7 * size} size={0.6 * size} />}
         </At>
       ))}
-      {isDown("lb") && isTall && !isLab && (
+      {isDown("lb") && !isLab && (
         <Bubble
           x={post + door.half + 4}
           y={0.6 * door.y}
@@ -497,15 +483,13 @@ export default {
   sizes: [
     [720, 450],
     [370, 330],
-    [720, 190],
-    [360, 170],
   ],
-  describe: ({ facts: { counters, charges }, deciding }) =>
+  describe: ({ facts: { counters }, deciding }) =>
     counters
       .map(
         ({ id, length, count, fails, isOut }) =>
           `${id}: ${deciding ? count : length} in line, ${isOut ? "out of rotation" : `${fails} failed checks`}.`,
       )
-      .join(" ") + (charges ? ` The bill is $${PRICE * charges.length}.` : ""),
+      .join(" "),
   Picture,
 } satisfies Drawing<Store>;

@@ -141,7 +141,7 @@ export function checkoutLayout(width: number, height: number) {
   const [label, desk] = width > 350 ? [46, 74] : [30, 34];
   const deskX = width - label - size - desk;
   // On a phone, the first customer stands back, so that their name clears the counter.
-  const gap = width <= 350 && height > 52 ? 29 : 0.42 * size;
+  const gap = width <= 350 ? 29 : 0.42 * size;
   return { size, label, desk, deskX, front: deskX - gap };
 }
 
@@ -168,20 +168,18 @@ export function Checkout({
   const left =
     timer && (isPayment || node.status === "paused" ? PARCEL : (timer.due - time) * speed);
   const parcels =
-    isHidden || charge || !left || height < 40
-      ? 0
-      : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
+    isHidden || charge || !left ? 0 : Math.max(1, Math.min(MAX_PARCELS, Math.ceil(left / PARCEL)));
   const box = Math.min(desk / 4 - 1, size / 4);
   const step = Math.min(
     (front - (isBusy || line.length > 2 ? Math.max(52, 0.84 * size) : 0)) /
       Math.max(1, line.length),
-    height < 40 ? 0.7 * size : isBusy || line.length > 3 ? 42 : 52,
+    isBusy || line.length > 3 ? 42 : 52,
   );
-  const hasNames = !isBusy && height > 52 && step >= 44;
-  const hasSpeed = speed < 1 && height > 40 && !isHidden && !isLost;
+  const hasNames = !isBusy && step >= 44;
+  const hasSpeed = speed < 1 && !isHidden && !isLost;
   const isSwamped = counter.length > LONG_LINE && !isHidden;
   // A dense crowd stands in two rows, because one row would hide the faces.
-  const isPacked = isSwamped && height > 52 && step < 16;
+  const isPacked = isSwamped && step < 16;
   const person = Math.min((hasNames ? 0.8 : 0.88) * size, isPacked ? height / 2 - 5 : size);
   const moodAt = (i: number): Mood =>
     isLost || i > 5
@@ -225,12 +223,9 @@ export function Checkout({
           size={width > 350 ? 22 : 13}
         />
       )}
-      {!isBusy &&
-        !isHidden &&
-        !charge &&
-        node?.status === "up" &&
-        line.length === 0 &&
-        height > 52 && <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />}
+      {!isBusy && !isHidden && !charge && node?.status === "up" && line.length === 0 && (
+        <Text x={deskX + desk / 2} y={-1} text="idle" size={13} hue="good" />
+      )}
       <Explained as="Boxes: the work that’s left on the current request">
         {Array.from({ length: parcels }, (_, i) => {
           const [x, y] = [
@@ -267,7 +262,7 @@ export function Checkout({
             x={(size + label) / 2 - 1}
             y={hasSpeed ? (width > 350 ? 3 : -8) : 0}
             text={id}
-            size={isForChild || height < 50 ? 13 : 20}
+            size={isForChild ? 13 : 20}
           />
           {hasSpeed && width > 350 && (
             <Emblem name="snail" x={(size + label) / 2 - 1} y={-20} size={22} />

@@ -1,6 +1,17 @@
-/** The slow server's line over time, before and after the balancer switches algorithms. */
-import type { Sample } from "../../../../protocols/load-balancing/pictures.ts";
-import { Chip, color, Explained, Panel, Text, tint } from "../../kit/index.ts";
+/** The store with a chart of the slow server's line, before and after the balancer switches algorithms. */
+import type { Sample, Store } from "../../../protocols/load-balancing/pictures.ts";
+import {
+  At,
+  Chip,
+  color,
+  Explained,
+  Panel,
+  Text,
+  tint,
+  type Drawing,
+  type PictureProps,
+} from "../kit/index.ts";
+import store, { ALGORITHMS } from "./store.tsx";
 
 interface BacklogProps {
   readonly samples: readonly Sample[];
@@ -12,7 +23,7 @@ interface BacklogProps {
 }
 
 /** Draws from its top left corner. If it's too short for the chart, it shows only the two lengths. */
-export function Backlog({ samples, former, time, width, height }: BacklogProps) {
+function Backlog({ samples, former, time, width, height }: BacklogProps) {
   const last = samples.at(-1);
   if (!last) return null;
   const split = samples.findIndex(({ algorithm }) => algorithm === last.algorithm);
@@ -59,3 +70,19 @@ export function Backlog({ samples, former, time, width, height }: BacklogProps) 
     </>
   );
 }
+
+function Picture(props: PictureProps<Store>) {
+  const { facts, width, height, time } = props;
+  const samples = facts.backlog ?? [];
+  const former = samples[0]?.algorithm ?? facts.algorithm;
+  const chart = width > 500 ? { width: 160, height: 90 } : { width: 82, height: 42 };
+  return (
+    <store.Picture {...props}>
+      <At x={6} y={height - chart.height - 5}>
+        <Backlog samples={samples} former={ALGORITHMS[former] ?? former} time={time} {...chart} />
+      </At>
+    </store.Picture>
+  );
+}
+
+export default { ...store, Picture } satisfies Drawing<Store>;
