@@ -63,3 +63,17 @@ test.each([
 ])("the %s picture shows how %s turns out", (id, script, seconds, outcome) => {
   expect(closeUp(id, script, seconds)).toMatchObject({ facts: { outcome } });
 });
+
+test("the loop shows why each hiker’s vote stays the same", () => {
+  const hikers = [
+    { before: 1, reason: "proposal", after: 1 },
+    { before: 1, reason: "proposal", after: 1 },
+    { before: 0, reason: "fallback", after: 0 },
+  ];
+  expect(closeUp("loop", "3-first-round", 1.29)).toMatchObject({ facts: { hikers, round: 1 } });
+});
+
+test("only the limited network has a limit to draw", () => {
+  expect(closeUp("rescue", "7-limited", 2)).toHaveProperty("facts.limit", 150);
+  expect(closeUp("rescue", "7-patient", 2)).not.toHaveProperty("facts.limit");
+});

@@ -121,3 +121,11 @@ test("the helicopter stays at the cabin when the survivors decide on the bridge"
   const run = play(scenario, "set repeat off; set scheduler hostile; at 1.11s crash n1", 3);
   expect(figureOf(run, "cabin-mountain")).toMatchObject({ facts: { landing: 1, decisions: [0] } });
 });
+
+test.each([
+  [1.13, [1, 0]],
+  [1.2, [1]],
+  [1.26, [1]],
+])("the run settles as soon as every hiker has seen a tie (%d s)", (seconds, reachable) => {
+  expect(figure("endless", "5-trip-1-hold-carol", seconds)).toMatchObject({ facts: { reachable } });
+});

@@ -14,6 +14,7 @@ import { parameters, rules } from "../../protocols/consensus-impossibility/text.
 import { childNames, presetTexts } from "./text.ts";
 import {
   growingWaits,
+  loop,
   plainRulebook,
   rescue,
   rulebook,
@@ -107,6 +108,7 @@ export const scenario = lesson({
     standoff,
     rescue,
     tallies,
+    loop,
     mountain,
     quietMountain,
     twinMountain,

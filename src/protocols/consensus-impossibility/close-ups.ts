@@ -139,10 +139,43 @@ export const tallies = roundsFigure("tallies", (rounds, world): Illustration<Tal
   },
 }));
 
+export interface Loop {
+  readonly hikers: readonly {
+    readonly id: NodeId;
+    readonly before: Bit | null;
+    readonly after: Bit | null;
+    readonly reason: Round["reasons"][NodeId] | null;
+  }[];
+  /** The earlier of the two rounds. */
+  readonly round: number;
+}
+
+/** Compares the votes of the latest two rounds. */
+export const loop = roundsFigure("loop", (rounds, world): Illustration<Loop> => {
+  const [before, after] = rounds.slice(-2);
+  const hikers = peers
+    .names(world)
+    .slice(0, MAX_NAMED)
+    .map((id) => ({
+      id,
+      before: before!.votes[id] ?? null,
+      after: after?.votes[id] ?? null,
+      reason: after?.reasons[id] ?? null,
+    }));
+  return {
+    type: "illustration",
+    name: "consensus-impossibility/loop",
+    title: "Did any vote change?",
+    facts: { hikers, round: before!.round },
+  };
+});
+
 /** How long the nodes wait for a straggler, and how long the hostile scheduler holds it, in ms. */
 export interface Standoff {
   readonly wait: number;
   readonly delay: number;
+  /** The longest delay that the network allows, if it has a limit. */
+  readonly limit?: number;
   readonly outcome?: Outcome;
 }
 
@@ -158,7 +191,12 @@ export const standoff = figureMetric("standoff", standoffIn);
 /** Adds the hikers to the standoff, for the steps that don't show the mountain. */
 export const rescue = roundsFigure("rescue", (rounds, world): Illustration<Standoff> => {
   const picture = standoffIn(world);
-  return { ...picture, facts: { ...picture.facts, outcome: outcomeOf(rounds, world) } };
+  const limit = Number(world.settings.parameters["limit"]);
+  const outcome = outcomeOf(rounds, world);
+  return {
+    ...picture,
+    facts: { ...picture.facts, outcome, ...(Number.isFinite(limit) && { limit }) },
+  };
 });
 
 export interface Waits {

@@ -66,22 +66,33 @@ export const fork = figureMetric("fork", (world) =>
   orders(world, "fork", `What if both texts go to ${peers.names(world)[1]}?`),
 );
 
-export interface Ridge extends Pick<Mountain, "hikers" | "fallback"> {
-  /** The decisions that the latest complete set of votes can lead to. */
+export interface Ridge extends Pick<Mountain, "hikers" | "fallback" | "delayed"> {
+  /** Whether the scheduler never slips up. */
+  readonly isEndless: boolean;
+  /** The decisions that the run can still lead to. */
   readonly reachable: readonly Bit[];
 }
 
 export const endless = roundsFigure("endless", (rounds, world): Illustration<Ridge> => {
-  const { hikers, fallback } = mountainIn(rounds, world).facts;
-  const votes = rounds
-    .map((round) => Object.values(round.votes))
-    .findLast(({ length }) => length === peers.names(world).length);
-  const reachable = BITS.filter((value) => !votes || canDecide(value, votes, world));
+  const { hikers, fallback, delayed } = mountainIn(rounds, world).facts;
+  const isEndless = world.settings.parameters["scheduler"] === "hostile";
+  const last = rounds.findLast(
+    ({ votes }) => Object.keys(votes).length === peers.names(world).length,
+  );
+  // If no one saw a majority, everyone will fall back, even before the next votes are cast.
+  const areAllUnsure = hikers.every(({ round, step, proposal, reason }) =>
+    round === last?.round ? step === "proposing" && proposal === null : reason === "fallback",
+  );
+  const reachable = BITS.filter((value) =>
+    areAllUnsure && fallback !== "coin"
+      ? value === fallback
+      : !last || canDecide(value, Object.values(last.votes), world),
+  );
   return {
     type: "illustration",
     name: "consensus-impossibility/ridge",
     title: "Which decisions are still possible?",
-    facts: { hikers, fallback, reachable },
+    facts: { hikers, fallback, delayed, isEndless, reachable },
   };
 });
 

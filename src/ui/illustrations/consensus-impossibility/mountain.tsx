@@ -445,7 +445,7 @@ function Picture(given: PictureProps<Mountain>) {
                     <At x={i === 0 ? 102 : 0} y={i === 0 ? -56 : -84}>
                       <Count hiker={hiker} grows={i === 0 ? 1 : -1} />
                       {/* The scheduler’s grip already shows whose text is missing. */}
-                      {awaited && !facts.isHostile && (
+                      {awaited && !facts.isHostile && step === "voting" && (
                         <Chip
                           y={i === 0 ? 28 : -27}
                           text={`Waiting for ${awaited}`}

@@ -11,7 +11,6 @@ import {
   ExampleTag,
   Explained,
   Head,
-  Mark,
   Panel,
   Person,
   SCENERY,
@@ -22,6 +21,7 @@ import {
 } from "../kit/index.ts";
 import { Backdrop } from "./parts/Backdrop.tsx";
 import { cueAt, LAST_CUE } from "./parts/cues.ts";
+import { EmptyBattery } from "./parts/Phone.tsx";
 import { Bridge, Cabin, hueFor, nameOf } from "./parts/Places.tsx";
 
 /** Each sender's text keeps its color throughout the proof. */
@@ -172,44 +172,75 @@ function Phones({ facts: { ids, step }, width, height, time }: PictureProps<Orde
                   strokeWidth={4}
                   style={{ fill: isDead ? SCENERY.metal : SURFACE, stroke: EDGE }}
                 />
-                {scale === 1 &&
-                  isCompared &&
-                  senders.every((sender) => receiverOf(sender) !== i) && (
-                    <Text text={"nothing\nnew"} hue="gray" />
-                  )}
+                {isDead && <EmptyBattery y={4} />}
               </At>
             );
           })}
+          {ids.map(
+            (id, i) =>
+              isCompared &&
+              senders.every((sender) => receiverOf(sender) !== i) && (
+                <Text
+                  key={id}
+                  x={98 * scale * (i - 1)}
+                  y={middle}
+                  text={"no\nnews"}
+                  hue="gray"
+                  size={font}
+                />
+              ),
+          )}
           <At y={middle} scale={scale}>
-            {senders.map((sender, k) => {
-              const receiver = receiverOf(sender);
-              const slot = step === "fork" ? 48 * k - 22 : -22;
-              // Both texts are already in flight, so they wait below the phones until their turn.
-              const [x, y] = along(
-                [49 * (sender - 1), 130],
-                [98 * (receiver - 1), slot],
-                Math.max(0, Math.min(1, cue - k)),
-              );
-              return (
-                <At key={sender} x={x} y={y} opacity={hasCrash ? 0.55 : 1}>
-                  <Explained as="Text: a message, with its sender’s face">
-                    <Envelope hue={HUES[sender]} size={56} />
-                    <Head id={ids[sender]!} mood="neutral" size={26} />
-                  </Explained>
-                </At>
-              );
-            })}
-            {hasCrash && <Mark kind="cross" x={36} y={-52} size={32} />}
+            {!hasCrash &&
+              senders.map((sender, k) => {
+                const receiver = receiverOf(sender);
+                const slot = step === "fork" ? 48 * k - 22 : -22;
+                // Both texts are already in flight, so they wait below the phones until their turn.
+                const [x, y] = along(
+                  [49 * (sender - 1), 130],
+                  [98 * (receiver - 1), slot],
+                  Math.max(0, Math.min(1, cue - k)),
+                );
+                return (
+                  <At key={sender} x={x} y={y}>
+                    <Explained as="Text: a message, with its sender’s face">
+                      <Envelope hue={HUES[sender]} size={56} />
+                      <Head id={ids[sender]!} mood="neutral" size={26} />
+                    </Explained>
+                  </At>
+                );
+              })}
           </At>
           <At y={ground} opacity={isCompared ? 1 : 0}>
             <Place value={side === 0 ? 1 : 0} scale={Math.max(0.75, scale)} font={font} />
+            <Emblem
+              name="locked"
+              x={(side === 0 ? -1 : 1) * (scale < 1 ? 62 : 92)}
+              y={-22}
+              size={scale < 1 ? 28 : 46}
+            />
           </At>
         </At>
       ))}
       {isCompared && <Text x={width / 2} y={middle} text="=" size={48 * scale} />}
       <At opacity={cue >= LAST_CUE ? 1 : 0}>
-        <Text x={width / 2} y={ground - 40 * scale} text="≠" hue="bad" size={48 * scale} />
-        <Text x={width / 2} y={ground} text="Impossible!" hue="bad" size={font} />
+        {[-1, 1].map((way) => (
+          <Arrow
+            key={way}
+            from={[width / 2, ground - 26]}
+            to={[width * (0.5 + way * (scale < 1 ? 0.14 : 0.17)), ground - 26]}
+            hue="bad"
+            width={4 * scale}
+          />
+        ))}
+        <Chip
+          x={width / 2}
+          y={ground - 26}
+          text={"Can’t be\nboth!"}
+          hue="bad"
+          look="solid"
+          size={scale < 1 ? 13 : 20}
+        />
       </At>
     </>
   );

@@ -3,11 +3,10 @@ import type { Ridge } from "../../../protocols/consensus-impossibility/valence.t
 import {
   Arrow,
   At,
+  Bubble,
   Chip,
   Clickable,
   color,
-  Envelope,
-  Explained,
   Person,
   SCENERY,
   Scenery,
@@ -18,17 +17,23 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
+import { Mail } from "./parts/Mail.tsx";
 import { Bridge, Cabin, hueFor, Imp, nameOf, Token as Ballot, valueOf } from "./parts/Places.tsx";
 import { SNOW } from "./parts/Snowman.tsx";
 
 const CHOICES = ["Hold Alice’s text", "Hold Carol’s text"];
 const scaleOf = (width: number): number => (width > 500 ? 1 : 0.62);
-const verdictOf = ({ reachable }: Ridge): string =>
-  reachable.length > 1
-    ? "Bivalent: it can go either way"
-    : `Settled: it must be ${nameOf(reachable[0] ?? null)}`;
+
+function verdictOf({ reachable, hikers, isEndless }: Ridge): string {
+  if (reachable.length < 2) return `Settled: it must be ${nameOf(reachable[0] ?? null)}`;
+  const round = Math.max(...hikers.map((one) => one.round));
+  return isEndless && round > 1
+    ? `Round ${round}: still bivalent`
+    : "Bivalent: it can go either way";
+}
 
 function Slopes({ facts, width, height, time }: PictureProps<Ridge>) {
+  const { you } = useEnvironment();
   const scale = scaleOf(width);
   const [peak, ground, middle] = [0.27 * height, 0.54 * height, width / 2];
   const isOpen = facts.reachable.length > 1;
@@ -60,6 +65,20 @@ function Slopes({ facts, width, height, time }: PictureProps<Ridge>) {
                 hue={hueFor(value)}
                 width={5 * scale}
                 isDashed
+              />
+            )}
+            {/* These labels would give away the role-play’s answers. */}
+            {isOpen && you === null && !facts.isEndless && (
+              <Chip
+                x={xAt(scale < 1 ? 0.31 : 0.26)}
+                y={peak + 2}
+                text={
+                  value === facts.fallback
+                    ? "If everyone\nsees a tie"
+                    : `If two see\n${nameOf(value)} win`
+                }
+                hue={hueFor(value)}
+                size={size}
               />
             )}
             <At
@@ -96,12 +115,14 @@ function Slopes({ facts, width, height, time }: PictureProps<Ridge>) {
         look="solid"
         size={size}
       />
-      <Text
-        x={middle}
-        y={ground}
-        text={`Fallback: ${facts.fallback === "coin" ? "coin flip" : nameOf(facts.fallback)}`}
-        size={size}
-      />
+      {!facts.isEndless && (
+        <Text
+          x={middle}
+          y={ground}
+          text={`Fallback: ${facts.fallback === "coin" ? "coin flip" : nameOf(facts.fallback)}`}
+          size={size}
+        />
+      )}
     </>
   );
 }
@@ -165,58 +186,19 @@ function Race({ facts: { hikers, reachable }, width, height, messages }: Picture
   );
 }
 
-/** Draws the texts in flight. Those between the outer hikers arc over the middle one. */
-function Mail({ facts: { hikers }, width, height, messages }: PictureProps<Ridge>) {
-  const scale = scaleOf(width);
-  return messages.map((text) => {
-    const from = hikers.findIndex(({ id }) => id === text.from);
-    const to = hikers.findIndex(({ id }) => id === text.to);
-    if (text.fate !== "flying" || from < 0 || to < 0) return null;
-    const way = Math.sign(to - from);
-    const start = width * (0.15 + 0.35 * from) + 56 * scale * way;
-    const end = width * (0.15 + 0.35 * to) - 56 * scale * way;
-    const lift =
-      Math.abs(to - from) > 1
-        ? 30 + (29 + 9 * way) * Math.sin(Math.PI * text.progress)
-        : 14 * way - 12;
-    // Only the first text on a link gets an arrowhead, so that none covers an envelope.
-    const isLeading = !messages.some(
-      (one) =>
-        one.fate === "flying" &&
-        one.from === text.from &&
-        one.to === text.to &&
-        one.progress > text.progress,
-    );
-    return (
-      <g
-        key={text.id}
-        transform={`translate(${start + (end - start) * text.progress} ${0.74 * height - lift * scale})`}
-      >
-        <Explained as="Envelope: a text on its way">
-          <Envelope hue={hueFor(valueOf(text))} size={30 * scale} />
-        </Explained>
-        {isLeading && (
-          <path
-            d="M18 -5 l7 5 l-7 5 Z"
-            transform={`scale(${way * scale} ${scale})`}
-            style={{ fill: color("ink") }}
-          />
-        )}
-      </g>
-    );
-  });
-}
-
 function Picture(picture: PictureProps<Ridge>) {
-  const { facts, width, height } = picture;
+  const { facts, width, height, messages } = picture;
   const { you } = useEnvironment();
   const scale = scaleOf(width);
   const size = scale < 1 ? 13 : 16;
   return (
     <g>
       <Slopes {...picture} />
-      {you === null && <Mail {...picture} />}
-      {facts.hikers.map(({ id, step, value, proposal, round }, i) => {
+      {facts.isEndless && <Mail {...picture} scale={scale} />}
+      {facts.hikers.map(({ id, step, value, proposal, round, reason }, i) => {
+        const received = messages.filter(({ to, fate }) => to === id && fate === "arrived").length;
+        // Only a hiker who has seen a tie can be unsure or fall back.
+        const hasSeenTie = step === "proposing" ? proposal === null : reason === "fallback";
         const isProposing = step === "proposing" && you !== null;
         const said = isProposing ? proposal : value;
         return (
@@ -228,7 +210,25 @@ function Picture(picture: PictureProps<Ridge>) {
                 step === "decided" ? "happy" : facts.reachable.length > 1 ? "worried" : "neutral"
               }
             />
-            <Text y={42 * scale + 16} text={`${id}, round ${round}`} size={size} weight={500} />
+            {you === null && !facts.isEndless && hasSeenTie && (
+              <Bubble
+                x={(i === 2 ? -34 : 34) * scale}
+                y={(i === 2 ? 24 : -24) * scale}
+                side={i === 2 ? "left" : "right"}
+                text={scale < 1 ? "A tie!" : "I saw a tie!"}
+                size={size}
+              />
+            )}
+            <Text
+              y={42 * scale + 16}
+              text={
+                facts.isEndless
+                  ? `${id}: ${received} ${received === 1 ? "text" : "texts"}`
+                  : `${id}, round ${round}`
+              }
+              size={size}
+              weight={500}
+            />
             <Chip
               y={42 * scale + 42}
               text={

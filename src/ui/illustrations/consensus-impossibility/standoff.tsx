@@ -1,13 +1,16 @@
 /** The hikers' wait and the scheduler's delay, as two bars that start together. The longer one wins. */
 import type { Standoff } from "../../../protocols/consensus-impossibility/close-ups.ts";
 import {
+  Arrow,
   At,
   Chip,
   color,
+  EDGE,
   Envelope,
   Handle,
   Panel,
   Person,
+  SCENERY,
   Text,
   Timer,
   useEnvironment,
@@ -34,7 +37,7 @@ function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
   const timer = useEnvironment()
     .nodeOf("n2")
     ?.timers.find(({ label }) => label === "wait");
-  const { wait, delay, outcome } = facts;
+  const { wait, delay, limit, outcome } = facts;
   const isWide = width > 500;
   const [right, bottom] = outcome ? FATE_LAYOUTS[isWide ? "wide" : "narrow"].free : [width, height];
   // On a phone, the hikers take the place of the verdict.
@@ -87,6 +90,22 @@ function Picture({ facts, width, height, time }: PictureProps<Standoff>) {
         hue="orange"
         size={0.15 * height}
       />
+      {limit !== undefined && (
+        <At x={LEFT + limit * scale + 1} y={low + 0.06 * height}>
+          <path
+            d="M0 -12 h22 v24 h-22 Z M0 -4 h22 M0 4 h22 M11 -12 v8 M6 -4 v8 M16 -4 v8 M11 4 v8"
+            strokeWidth={1.4}
+            style={{ fill: SCENERY.stone, stroke: EDGE }}
+          />
+          <Text x={28} text={`Limit: ${limit} ms`} anchor="start" size={size} />
+        </At>
+      )}
+      {outcome && limit === undefined && right - LEFT - delay * scale > 8 * size && (
+        <At x={LEFT + delay * scale} y={low + 0.06 * height}>
+          <Arrow from={[5, 0]} to={[2.6 * size, 0]} hue="orange" isDashed />
+          <Text x={3 * size} text="No limit" anchor="start" hue="orange" size={size} />
+        </At>
+      )}
       {hasVerdict && (
         <Chip
           x={right / 2}

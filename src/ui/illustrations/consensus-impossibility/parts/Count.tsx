@@ -3,8 +3,12 @@ import type { Hiker } from "../../../../protocols/consensus-impossibility/mounta
 import { Chip, useEnvironment } from "../../kit/index.ts";
 import { hueFor, nameOf } from "./Places.tsx";
 
-/** Explains a hiker's new vote, or names a text that missed the previous count. */
-function noteOf({ step, value, reason, straggler }: Hiker, isForChild: boolean): string | null {
+/** Explains a hiker's new vote or “Unsure,” or names a text that missed the previous count. */
+function noteOf(
+  { step, value, proposal, reason, straggler }: Hiker,
+  isForChild: boolean,
+): string | null {
+  if (step === "proposing" && proposal === null && straggler === null) return "Saw a tie";
   if (step !== "voting" || reason === null)
     return straggler && `${straggler}’s ${step === "voting" ? "proposal" : "vote"}\ncame too late`;
   if (reason === "proposal")

@@ -84,16 +84,18 @@ export function Texts({
         );
   return (
     <>
-      {oldest.map(({ link, from, to, bend, value }) => (
-        <Arrow
-          key={link}
-          {...{ from, to, bend }}
-          gap={(layout.hikers.includes(to) ? 0.7 : 1.5) * person}
-          hue={hueFor(value)}
-          width={1.6}
-          isDashed
-        />
-      ))}
+      {oldest
+        .filter(({ isHeld }) => isHeld || !facts.links)
+        .map(({ link, from, to, bend, value }) => (
+          <Arrow
+            key={link}
+            {...{ from, to, bend }}
+            gap={(layout.hikers.includes(to) ? 0.7 : 1.5) * person}
+            hue={hueFor(value)}
+            width={1.6}
+            isDashed
+          />
+        ))}
       {texts
         .filter(({ isHeld }) => isHeld)
         .map(({ id, x, y }) => (
@@ -106,8 +108,9 @@ export function Texts({
             <circle cx={x} cy={y} r={0.7 * size} style={{ fill: color("orange") }} />
           </g>
         ))}
-      {texts.map(({ id, from, to, x, y, value, type }) => (
-        <g key={id}>
+      {texts.map(({ id, from, to, x, y, value, type, isHeld }) => (
+        // In the final challenge, the texts that the learner delays stand out.
+        <g key={id} opacity={facts.links && !isHeld && value !== null ? 0.4 : 1}>
           {facts.decisions.length > 1 && (
             <Explained
               as="Snail: this text is slow, but it’s still on its way"
