@@ -4,15 +4,16 @@ import {
   At,
   Bubble,
   Chip,
-  Emblem,
   ExampleTag,
   Person,
   SCENERY,
+  Scenery,
   Text,
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
 import { Island } from "./parts/Island.tsx";
+import { Plane } from "./parts/Plane.tsx";
 
 interface SaleProps {
   readonly width: number;
@@ -21,55 +22,70 @@ interface SaleProps {
 
 /** Draws one sale, 150 units high. The origin is the middle of its top edge. */
 function Sale({ width, hasHome }: SaleProps) {
-  const [person, leader] = [width / 2 - 46, 0.15 * width];
+  const isWide = width > 400;
+  const edge = width / 2 - (isWide ? 56 : 43);
   return (
     <>
-      <rect x={-width / 2} width={width} height={150} rx={10} style={{ fill: SCENERY.water }} />
+      <At x={-width / 2}>
+        <Scenery width={width} height={150} rx={10} fill={SCENERY.sky} />
+      </At>
       <Text
-        y={16}
+        x={12 - width / 2}
+        y={15}
+        anchor="start"
         text={hasHome ? "Only West sells it" : "Both leaders sell it"}
-        size={16}
+        size={14}
+        hue={hasHome ? "good" : "bad"}
         weight={800}
       />
-      {[-1, 1].map((side) => {
-        const isRefused = hasHome && side > 0;
-        return (
-          <g key={side}>
-            <At x={side * leader} y={66}>
-              <Island name={side < 0 ? "West" : "East"} hue={side < 0 ? "indigo" : "orange"} />
-              {!isRefused && <Emblem name="seat" y={9} size={30} />}
-            </At>
-            <Arrow
-              from={[side * (person - 24), 112]}
-              to={isRefused ? [20 - leader, 104] : [side * (leader + 30), 92]}
-              gap={3}
-              width={2.5}
-              hue="blue"
-            />
-            <Bubble
-              x={side * person}
-              y={84}
-              text={isRefused ? "Sold out?\nOh well." : "Seat 9A\nis mine!"}
-              hue={isRefused ? "warning" : hasHome ? "good" : "bad"}
-              size={13}
-            />
-            <Person
-              id={side < 0 ? "c1" : "c2"}
-              x={side * person}
-              y={114}
-              size={52}
-              mood={!hasHome ? "worried" : isRefused ? "neutral" : "happy"}
-            />
-          </g>
-        );
-      })}
-      <Chip
-        y={132}
-        text={hasHome ? "1 seat, 1 ticket" : "2 tickets. Who sits on whose lap?"}
+      <At y={isWide ? 84 : 90} scale={isWide ? 1.15 : 0.88}>
+        <Plane>
+          {hasHome ? (
+            <Person id="c1" y={2} size={52} mood="happy" />
+          ) : (
+            <>
+              <Person id="c2" x={11} y={-5} size={52} mood="worried" />
+              <Person id="c1" x={-14} y={9} size={48} mood="worried" />
+            </>
+          )}
+        </Plane>
+      </At>
+      <Bubble
+        x={12}
+        y={isWide ? 42 : 58}
+        shift={isWide ? 20 : 0}
+        text={hasHome ? "So roomy!" : "That’s my seat!"}
         hue={hasHome ? "good" : "bad"}
-        look="solid"
         size={13}
       />
+      {(hasHome ? [-1] : [-1, 1]).map((side) => (
+        <At key={side} x={side * edge}>
+          <At y={62} scale={0.95}>
+            <Island name={side < 0 ? "West" : "East"} hue={side < 0 ? "indigo" : "orange"} />
+            <Text y={9} text="sold" size={14} />
+          </At>
+          <Arrow from={[0, 90]} to={[0, 107]} hue="ink" width={2} />
+          <Chip
+            y={127}
+            text={`${side < 0 ? "Alice" : "Bob"}:\nseat 9A`}
+            hue={hasHome ? "good" : "bad"}
+            look="solid"
+            size={13}
+          />
+        </At>
+      ))}
+      {hasHome && (
+        <At x={edge}>
+          <Person id="c2" y={116} size={54} mood="neutral" />
+          <Bubble
+            y={86}
+            shift={-4}
+            text={"West says\nit’s sold.\nOh well."}
+            hue="warning"
+            size={13}
+          />
+        </At>
+      )}
     </>
   );
 }
@@ -83,7 +99,7 @@ function Picture({ width, height }: PictureProps<object>) {
           <Sale width={width / scale} hasHome={hasHome} />
         </At>
       ))}
-      <ExampleTag x={width - 6} y={16} anchor="end" size={13} />
+      <ExampleTag x={width - 6} y={14} anchor="end" size={13} />
     </>
   );
 }
@@ -94,6 +110,6 @@ export default {
     [370, 330],
   ],
   describe: () =>
-    "When both leaders sell the last seat, Alice and Bob each get a ticket for it. When only West sells it, Alice gets the ticket, and Bob is told that it’s sold out.",
+    "When both leaders sell the last seat, Alice and Bob each get a ticket for it, so she has to sit on his lap. When only West sells it, Alice gets the ticket, and Bob is told that it’s sold out.",
   Picture,
 } satisfies Drawing<object>;

@@ -3,12 +3,14 @@ import {
   along,
   Arrow,
   At,
+  Bubble,
+  Chip,
   Emblem,
+  Explained,
   ExampleTag,
   Person,
   SCENERY,
   Scenery,
-  Text,
   type Drawing,
   type PictureProps,
   type Point,
@@ -18,49 +20,59 @@ import { Island } from "./parts/Island.tsx";
 /** The trip that each leader is writing. The first is Alice's. */
 const TRIPS = [42, 7, 88, 15, 63, 30, 42, 91, 56, 24];
 
+/** How far each write has come, as a fraction of the way to West. */
+const PROGRESS = 0.36;
+
 function Picture({ width, height }: PictureProps<object>) {
-  const scale = width > 500 ? 1.4 : 1;
-  const own: Point = [width / 2, 0.76 * height];
-  const rivals = TRIPS.slice(1).map((trip, i) => {
-    const [across, down] = [
-      Math.max(-2, Math.min(2, i - 4)),
-      [0.11, 0.13, 0.19, 0.44, 0.69][Math.abs(i - 4)]!,
-    ];
-    return { trip, x: width * (0.5 + 0.19 * across), y: height * down, isSame: trip === TRIPS[0] };
-  });
+  const isWide = width > 500;
+  const [scale, size] = isWide ? [1.6, 17] : [1, 13];
+  const own: Point = [width / 2, height - 70 * scale];
+  const reach = [width / 2 - 30 * scale, own[1] - 26 * scale] as const;
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
-      {rivals.map(({ trip, x, y, isSame }) => {
-        const [hitX, hitY] = along([x, y], own, 0.5);
-        // West is larger than its rivals, so an arrow has to stop sooner.
-        const end = along(own, [x, y], (12 * scale) / Math.hypot(x - own[0], y - own[1]));
+      {TRIPS.slice(1).map((trip, i) => {
+        const angle = ((i - 4) * Math.PI) / 8;
+        const from: Point = [
+          own[0] + reach[0] * Math.sin(1.08 * angle),
+          own[1] - reach[1] * Math.cos(angle),
+        ];
+        const isSame = trip === TRIPS[0];
+        const distance = Math.hypot(from[0] - own[0], from[1] - own[1]);
+        // On a phone, neighboring postcards need the wider part of the fan.
+        const [x, y] = along(from, own, isWide ? PROGRESS : 44 / distance);
         return (
           <g key={trip}>
             <Arrow
-              from={[x, y]}
-              to={end}
-              gap={46 * scale}
+              from={from}
+              to={along(own, from, (46 * scale) / distance)}
               width={isSame ? 5 : 1.5}
               hue={isSame ? "bad" : "gray"}
             />
-            <At x={x} y={y} scale={scale}>
-              <Island name={isSame ? "East" : "Leader"} hue={isSame ? "orange" : "blue"} />
-              <Text
-                y={7}
-                text={`writes\ntrip ${trip}`}
-                size={13}
-                hue={isSame ? "bad" : undefined}
-              />
+            <At x={from[0]} y={from[1]} scale={0.52 * scale}>
+              <Island hue={isSame ? "orange" : "blue"} />
             </At>
-            {isSame && <Emblem name="collision" x={hitX} y={hitY} size={50 * scale} />}
+            <Explained as={!isSame && "Rival: another leader’s write, still in flight"}>
+              <Chip
+                x={x}
+                y={y}
+                text={`trip\n${trip}`}
+                size={isSame ? size + 3 : size}
+                hue={isSame ? "bad" : "blue"}
+                look={isSame ? "solid" : "soft"}
+              />
+            </Explained>
           </g>
         );
       })}
-      <At x={own[0]} y={own[1]} scale={1.25 * scale}>
-        <Island name="West" hue="indigo" />
-        <Text y={7} text={`writes\ntrip ${TRIPS[0]}`} size={13} hue="bad" />
-        <Person id="c1" x={44} y={20} size={34} mood="worried" />
+      <At x={own[0]} y={own[1]} scale={scale}>
+        <Emblem name="collision" x={20} y={-42} size={42} />
+        <At y={6} scale={1.3}>
+          <Island name="West" hue="indigo" />
+        </At>
+        <Chip y={18} text={`trip ${TRIPS[0]}`} size={14} hue="bad" look="solid" />
+        <Person id="c1" x={52} y={44} size={42} mood="worried" />
+        <Bubble x={72} y={48} side="right" text="My trip!" size={13} hue="bad" />
       </At>
       <ExampleTag x={10} y={height - 18} anchor="start" size={13} />
     </>

@@ -11,7 +11,6 @@ import {
   Panel,
   SCENERY,
   shade,
-  SURFACE,
   Text,
   tint,
   type Drawing,
@@ -23,6 +22,13 @@ const COLUMNS = 10;
 const SECOND = 1e6;
 /** How long a trip stays red after its conflict. */
 const AFTERGLOW = 5 * SECOND;
+
+/** What each color of suitcase means, and where its entry starts, as a fraction of the picture's width. */
+const KEY = [
+  { text: "one trip", hue: undefined, x: 0.052 },
+  { text: "write in flight", hue: "blue", x: 0.28 },
+  { text: "conflict in last 5 s", hue: "bad", x: 0.62 },
+] as const;
 
 /** Draws a small building for each leader, in an area of 250 by 63 units. */
 function Skyline({ leaders }: { readonly leaders: number }) {
@@ -66,12 +72,7 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
   const lag = `${short(delay / SECOND)} s`;
   const formula = [
     [short(writes), "writes per second"],
-    [
-      `× ${short(rivals)}`,
-      isWide
-        ? `rivals (${short((leaders - 1) * load)}/s × ${lag} delay)`
-        : `rivals in ${lag} delay`,
-    ],
+    [`× ${short(rivals)}`, isWide ? `rivals per write (${lag} delay)` : `rivals in ${lag} delay`],
     [`÷ ${trips.length}`, "trips"],
     [`= ${short((writes * rivals) / trips.length)}`, "conflicts per second"],
   ] as const;
@@ -90,52 +91,33 @@ function Picture({ facts, width, height, time }: PictureProps<Trips>) {
             x={left + cell * ((i % COLUMNS) + 0.5)}
             y={top + cell * (Math.floor(i / COLUMNS) + 0.5)}
           >
-            <Explained
-              as={age < AFTERGLOW && "Recent conflict: this trip had one in the last 5 seconds"}
-            >
-              <Suitcase
-                size={cell}
-                hue={
-                  age < AFTERGLOW
-                    ? "bad"
-                    : times.some((at) => time - at < delay)
-                      ? "blue"
-                      : undefined
-                }
-              />
-            </Explained>
-            {age < delay ? (
+            <Suitcase
+              size={cell}
+              hue={
+                age < AFTERGLOW ? "bad" : times.some((at) => time - at < delay) ? "blue" : undefined
+              }
+            />
+            {age < delay && (
               <Explained
-                as="Conflict: concurrent writes to the same trip"
+                as="New conflict: concurrent writes to the same trip"
                 forChild="Bump: two picks for the same trip"
               >
                 <Emblem name="collision" size={0.85 * cell} />
               </Explained>
-            ) : (
-              times
-                .filter((at) => time - at < delay)
-                .map((_, j, all) => (
-                  <Explained
-                    key={j}
-                    as="Write: still spreading to the other leaders"
-                    forChild="Dot: a new pick"
-                  >
-                    <circle
-                      cx={0.2 * cell * (j - (all.length - 1) / 2)}
-                      r={0.17 * cell}
-                      style={{ fill: color("blue"), stroke: SURFACE }}
-                    />
-                  </Explained>
-                ))
             )}
           </At>
         );
       })}
-      <Text x={left} y={height - 24} anchor="start" text="Each suitcase is a trip" size={size} />
+      {KEY.map(({ text, hue, x }) => (
+        <At key={text} x={x * width} y={height - 21}>
+          <Suitcase size={0.8 * cell + 2} hue={hue} />
+          <Text x={0.5 * cell + 2} anchor="start" text={text} size={size} />
+        </At>
+      ))}
       <Panel {...panel} />
       <Handle
         setting="set rows"
-        at={(rows) => [left + 0.75 * cell * COLUMNS, top + (cell * rows) / COLUMNS + 14]}
+        at={(rows) => [left + cell * (COLUMNS - 0.5), top + (cell * rows) / COLUMNS + 14]}
         isBare
       />
       <At x={panel.x + panel.width / 2} y={top}>

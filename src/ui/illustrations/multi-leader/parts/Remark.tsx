@@ -41,7 +41,7 @@ export function Remark({ id, rule, flight, disagrees, isBrief, ...bubble }: Rema
     return say(id === "c1" ? "We need to talk." : "Which one?");
   if (fate === "replaced")
     return hasRead && !heard.endsWith(value)
-      ? say(`${heard.replace("I see ", "")} it is!`, "good")
+      ? say(`${heard.replace("I see ", "")}${isForChild ? " it is!" : "?\nI’ll rebook!"}`, "good")
       : null;
   if (fate === "lost" && isForChild) return say("My idea!", "bad");
   if (fate === "lost" && hasRead) return say("But it said\n“done”!", "bad");

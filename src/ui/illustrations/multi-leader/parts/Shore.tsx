@@ -173,7 +173,7 @@ const STAMPS = {
 const MEANINGS: Partial<Record<Flight["fate"], `${string}: ${string}`>> = {
   contested: "Write kept: this write is one of two siblings, so someone can still choose it",
   replaced: "Replaced: a leader saw this write before it accepted a newer one, so nothing was lost",
-  lost: "Write lost: the app said “done,” but this write was silently dropped",
+  lost: "Write lost: a leader said “done,” but it doesn’t have this write",
 };
 
 /** Draws a plane ticket, or a child's suitcase, 76 units wide. */
