@@ -135,3 +135,15 @@ test("the lab’s picture has a ring only under a placement that uses one", () =
   expect(factsAt("6-one-place", 0.95, "counter").points).toHaveLength(4);
   expect(factsAt("1-the-remainder", 0.95, "counter").points).toEqual([]);
 });
+
+test.each([
+  ["1s", true],
+  ["1.5s", false],
+])("if the handoff starts at %s, whether Alice’s read is slow is %s", (start, wasSlow) => {
+  const moves = [`at ${start} client c2 join s5`, "at 1.4s client c1 read k3"];
+  const script = [
+    "set nodes 4; set keys 16; set virtual 1; set churn off; set workload off",
+    ...(wasSlow ? moves : moves.toReversed()),
+  ].join("; ");
+  expect(figureOf(play(scenario, script, 4), "new-chef")).toMatchObject({ facts: { wasSlow } });
+});

@@ -10,9 +10,11 @@ import { hashingOperations } from "../../protocols/consistent-hashing/cluster.ts
 import { progress } from "../../protocols/consistent-hashing/progress.ts";
 import { hashingLegend, hashingRenderers } from "../../protocols/consistent-hashing/view.ts";
 import {
+  changes,
   closeUps,
   counter,
-  dinner,
+  dinners,
+  finalRounds,
   firstSteps,
   kitchen,
   replicas,
@@ -55,7 +57,9 @@ export const scenario = lesson({
     loadSpread,
     ring,
     kitchen,
-    dinner,
+    ...changes,
+    ...dinners,
+    ...finalRounds,
     ...firstSteps,
     ...withSpares,
     replicas,

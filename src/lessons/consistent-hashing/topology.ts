@@ -88,7 +88,6 @@ function namesFor(servers: readonly NodeId[], keys: readonly string[]) {
       offline: "stuck",
       overloaded: "too many!",
       "Who has which recipe?": "Who has which book?",
-      "Who owns s3’s many little arcs?": "Who has which book?",
       "Where does each server sit?": "Where does each friend sit?",
       partition: "wall",
       spare: "at home",

@@ -21,6 +21,8 @@ import { colorOf } from "./view.ts";
 
 /** The key of the story's pizza recipe. */
 const PIZZA = "k16";
+/** The longest wait for a recipe that `final-challenge.md` allows, in µs. */
+const MAX_WAIT = 500_000;
 /** The most virtual nodes per server that get a label. */
 const MAX_LABELED = 3;
 
@@ -56,6 +58,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly hasTally: boolean;
   /** The clients whose latest request is about a recipe. */
   readonly cooks: readonly NodeId[];
+  /** Whether the latest read took longer than the final challenge allows. */
+  readonly wasSlow: boolean;
   /** Whether to draw Bob even before he makes a request. */
   readonly hasBob: boolean;
   /** The arithmetic for the pizza under mod N, or null under any other placement. */
@@ -68,6 +72,8 @@ export interface Kitchen extends Pick<Ring, "points" | "keys" | "lookup"> {
   readonly replicas: readonly NodeId[];
   /** The only keys to draw, while the lesson builds the ring step by step. */
   readonly only: readonly string[] | null;
+  /** The keys that the story is about. A phone draws them large, and the others as dots. */
+  readonly featured?: readonly string[];
   /** The positions of one server, if the picture is about the arcs that end there. */
   readonly spotlight: readonly number[] | null;
   /** What one step or round is about: the hash before it's divided, A's virtual nodes, or the final's smaller shelves. */
@@ -126,6 +132,9 @@ function wastedIn(world: World, { keys }: Ring): string[] {
 
 interface Requests {
   readonly asked: string | null;
+  /** When the latest request for a recipe was made, in µs. */
+  readonly askedAt: number;
+  readonly wasSlow: boolean;
   readonly cooks: readonly NodeId[];
   /** The servers that each recipe has been stored on. */
   readonly trips: Readonly<Record<string, readonly NodeId[]>>;
@@ -148,6 +157,7 @@ interface Options {
   /** The server whose arcs stand out, even after it has left. */
   readonly focus?: NodeId;
   readonly topic?: Kitchen["topic"];
+  readonly featured?: readonly string[];
 }
 
 const kitchenOf = (
@@ -165,19 +175,24 @@ const kitchenOf = (
     only = null,
     focus,
     topic,
+    featured,
   }: Options = {},
 ) =>
   defineChecks().defineMetric<Requests>({
     id,
     current: true,
-    start: () => ({ asked: null, cooks: [], trips: {} }),
+    start: () => ({ asked: null, askedAt: 0, wasSlow: false, cooks: [], trips: {} }),
     on: {
-      call({ cooks, trips }, { node, data: { operation } }) {
-        const others = cooks.filter((cook) => cook !== node);
+      call(requests, { node, time, data: { operation } }) {
+        const others = requests.cooks.filter((cook) => cook !== node);
         return ["read", "write"].includes(operation.f)
-          ? { asked: operation.key ?? null, cooks: [...others, node!], trips }
-          : { asked: null, cooks: others, trips };
+          ? { ...requests, asked: operation.key ?? null, askedAt: time, cooks: [...others, node!] }
+          : { ...requests, asked: null, cooks: others };
       },
+      return: (requests, { time, data: { operation } }) =>
+        operation.f === "read"
+          ? { ...requests, wasSlow: time - requests.askedAt > MAX_WAIT }
+          : requests,
     },
     step(requests, _, world) {
       if (!(countsMoves || keepsMarks) || world.time < since || !isMenu(keysIn(world)))
@@ -189,7 +204,7 @@ const kitchenOf = (
       return { ...requests, trips };
     },
     read: () => [],
-    figure({ asked, cooks, trips }, world): Illustration<Kitchen> | null {
+    figure({ asked, wasSlow, cooks, trips }, world): Illustration<Kitchen> | null {
       const view = changeIn(world)?.now;
       if (!view || (only && !isMenu(keysIn(world)))) return null;
       const ring = ringOf(world, copies > 1 ? PIZZA : (awaited(world) ?? asked), copies);
@@ -237,10 +252,12 @@ const kitchenOf = (
           movedTwice,
           ...(lookup && { lookup }),
           cooks,
+          wasSlow,
           hasBob,
           only,
           spotlight: focus ? seatsOf(focus, view.virtual) : null,
           ...(topic && { topic }),
+          ...(featured && { featured }),
           servers,
           division:
             view.placement === "mod" ? { hash: numeral(hash), by, remainder: hash % by } : null,
@@ -300,13 +317,28 @@ export const counter = figureMetric("counter", (world): Illustration<Counter> | 
   };
 });
 
-export const kitchen = kitchenOf("kitchen", "Who has which recipe?");
-export const dinner = kitchenOf("dinner", "Who has the carrot and the pizza?", { hasBob: true });
+export const kitchen = kitchenOf("kitchen", "Which server should c1 ask?");
+export const changes = [
+  kitchenOf("one-more", "How many keys move when s4 joins?"),
+  kitchenOf("new-seat", "Which keys does s4 take?"),
+  kitchenOf("both-rules", "Which rule moves fewer keys?"),
+  kitchenOf("long-arc", "Who gets stuck with the most keys?"),
+];
+export const dinners = [
+  kitchenOf("crash", "What can you still get without s4?", {
+    hasBob: true,
+    featured: ["k7", PIZZA],
+  }),
+  kitchenOf("dinner", "Who has the carrot and the pizza?", {
+    hasBob: true,
+    featured: ["k3", PIZZA],
+  }),
+];
 export const firstSteps = [
-  kitchenOf("first-hash", "Who has which recipe?", { topic: "hash" }),
+  kitchenOf("first-hash", "Which server should c1 ask?", { topic: "hash" }),
   kitchenOf("seats", "Where does each server sit?", { name: "consistent-hashing/bend", only: [] }),
-  kitchenOf("one-key", "Who has the pizza?", { only: [PIZZA] }),
-  kitchenOf("both-cooks", "Who has which recipe?", { hasBob: true }),
+  kitchenOf("one-key", "Who comes next after the pizza?", { only: [PIZZA] }),
+  kitchenOf("both-cooks", "Who has the mango?", { hasBob: true }),
 ];
 export const withSpares = [
   kitchenOf("three-spares", "Who should join first?", {
@@ -320,21 +352,32 @@ export const withSpares = [
     showsBusiest: true,
     spares: ["s1", "s2", "s3", "s4", "s5", "s6"],
   }),
-  kitchenOf("spare-e", "Who has which recipe?", { spares: ["s4", "s5"], countsMoves: true }),
+  kitchenOf("spare-e", "When is it safe to delete a key?", {
+    spares: ["s4", "s5"],
+    countsMoves: true,
+  }),
+  kitchenOf("spare-f", "Where do the keys go next?", { spares: ["s4", "s6"] }),
+];
+const FINAL: Options = { name: "consistent-hashing/pantry", spares: ["s5"] };
+export const finalRounds = [
+  kitchenOf("new-chef", "How soon can s5 take over?", FINAL),
+  kitchenOf("outage", "Will every recipe reach s5?", FINAL),
   kitchenOf("small-shelves", "Will every shelf hold?", {
-    spares: ["s5"],
+    ...FINAL,
     showsBusiest: true,
     topic: "limit",
   }),
-  kitchenOf("spare-f", "Who has which recipe?", { spares: ["s4", "s6"] }),
 ];
 /** Shows where a store with three replicas would keep the pizza. The protocol itself keeps one copy. */
-export const replicas = kitchenOf("replicas", "What if there were three copies?", { copies: 3 });
+export const replicas = kitchenOf("replicas", "What if there were three copies?", {
+  copies: 3,
+  featured: [PIZZA],
+});
 
 export const closeUps = [
   kitchenOf("busiest", "Does everyone get a fair share?", { showsBusiest: true }),
   kitchenOf("three-hats", "What if everyone had three seats?", { topic: "names" }),
-  kitchenOf("one-server", "Who owns s3’s many little arcs?", { focus: "s3" }),
+  kitchenOf("one-server", "Who will get s3’s keys?", { focus: "s3" }),
   kitchenOf("handoff", "Where’s the pizza?", { name: "consistent-hashing/handoff" }),
   fixedPicture("deal", { name: "consistent-hashing/deal", title: "Who gets the hashes 0 to 11?" }),
   fixedPicture("seating", {
@@ -343,7 +386,7 @@ export const closeUps = [
   }),
   fixedPicture("growth", {
     name: "consistent-hashing/growth",
-    title: "One more server, on average",
+    title: "What if the cluster is larger?",
   }),
   fixedPicture("copies", {
     name: "consistent-hashing/copies",

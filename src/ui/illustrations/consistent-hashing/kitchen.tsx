@@ -59,6 +59,8 @@ const NARROW = {
 } as const;
 /** A phone's close-up of virtual nodes leaves out the clients, so that the table can be larger. */
 const CLOSE_UP = { ...NARROW, center: [143, 165], radius: 102 } as const;
+/** How far the table and the clients move to the right when there are no shelves. */
+const SHIFT = 28;
 const COOKS = ["c1", "c2"];
 /** The role-play offers these servers only when it asks where Alice's request goes. */
 const ASKED = ["s1", "s6"];
@@ -156,12 +158,22 @@ function Round({ facts, width, height, messages, deciding }: Props) {
   const { radius, seats, shelves, shelvesEnd, cook, hats } = layout;
   const { actionOn, dialFor, isChallenge, isForChild, you } = useEnvironment();
   const { servers } = facts;
-  // In the final challenge, Alice takes Bob's spot, where her messages to E have room.
-  const cooks = isChallenge ? ([layout.cooks[1], layout.cooks[0]] as const) : layout.cooks;
   // Chefs with many seats stand beside their shelves, so the table moves over to keep its hats clear of them.
   const isAside =
     width > 500 && !dialFor(VIRTUAL) && servers.every((one) => one.seats.length !== 1);
-  const center: Point = [layout.center[0] - (isAside ? 20 : 0), layout.center[1]];
+  const hasBoard = (facts.only !== null && !isForChild) || facts.replicas.length > 0;
+  // A phone leaves out the shelves when the story is about a few recipes.
+  const isAlone = width < 500 && !!facts.featured && !hasBoard;
+  const center: Point = [
+    layout.center[0] + (isAlone ? SHIFT : 0) - (isAside ? 20 : 0),
+    layout.center[1],
+  ];
+  const spotOf = (i: 0 | 1): Point => [
+    layout.cooks[i][0] + (isAlone ? SHIFT : 0),
+    layout.cooks[i][1],
+  ];
+  // In the final challenge, Alice takes Bob's spot, where her messages to E have room.
+  const cooks = [spotOf(isChallenge ? 1 : 0), spotOf(isChallenge ? 0 : 1)] as const;
   // A retired server keeps its empty shelf only if it's the only one off the ring.
   const hasOneAway = servers.filter(({ isMember }) => !isMember).length === 1;
   const stocked = servers.filter(
@@ -170,11 +182,7 @@ function Round({ facts, width, height, messages, deciding }: Props) {
   );
   // On a phone, the shelves reach the floor unless a client or the row of hats needs that corner.
   const isCornerFree =
-    width < 500 &&
-    !isChallenge &&
-    !dialFor(VIRTUAL) &&
-    !facts.hasBob &&
-    !facts.cooks.includes("c2");
+    width < 500 && !dialFor(VIRTUAL) && !facts.hasBob && !facts.cooks.includes("c2");
   const top = width > 500 ? 10 : 5;
   const room = (isCornerFree ? height - 2 : shelvesEnd) - top;
   const heights =
@@ -221,7 +229,6 @@ function Round({ facts, width, height, messages, deciding }: Props) {
       ),
   );
   const [standIn] = facts.replicas;
-  const hasBoard = (facts.only !== null && !isForChild) || standIn !== undefined;
   const talk = messages.filter(({ from, to, fate, label }) =>
     isServer(from) && isServer(to)
       ? (fate === "lost" && !deciding) ||
@@ -275,7 +282,7 @@ function Round({ facts, width, height, messages, deciding }: Props) {
   const handoffAt = ({ from, to, progress }: Traveler, count: number): Point => {
     const [start, end] = [seatOf(from), seatOf(to)];
     // The final challenge can stop mid-handoff, so its trays pass the shelves' far ends instead of the chefs' faces.
-    const rightEdge = isChallenge && width > 500 ? width : shelves;
+    const rightEdge = isChallenge ? width : shelves;
     if (start === undefined || end === undefined)
       return [
         rightEdge - 4 - trayWidth(count, recipe) / 2,
@@ -302,7 +309,7 @@ function Round({ facts, width, height, messages, deciding }: Props) {
           <Board facts={facts} width={width - shelves - 14} height={shelvesEnd - 44} />
         </At>
       )}
-      {(hasBoard ? [] : stocked).map((server, i) => (
+      {(hasBoard || isAlone ? [] : stocked).map((server, i) => (
         <At key={server.id} x={shelves} y={topOf(i)}>
           <Shelf
             server={server}
@@ -363,7 +370,7 @@ function Round({ facts, width, height, messages, deciding }: Props) {
           to={endOf(one.to)}
           bend={bendOf(one)}
           messages={[one]}
-          hasLabel={one.fate === "flying" && (width > 500 || !isChallenge)}
+          hasLabel={one.fate === "flying"}
         />
       ))}
       {standIn && width > 500 && (

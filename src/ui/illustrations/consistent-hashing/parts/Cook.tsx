@@ -19,6 +19,8 @@ interface Remark {
   readonly hue?: Hue;
 }
 
+const IMPATIENCE: Remark = { text: "Finally! What\ntook so long?", mood: "sad", hue: "warning" };
+
 /** Returns what Alice thinks of the kitchen while she has no request of her own. */
 export function opinionOf(facts: Kitchen, isChallenge = false): Remark | null {
   const pizza = facts.keys.find(({ emblem }) => emblem === "pizza");
@@ -80,7 +82,9 @@ export function Cook({
   const { nodeOf, isForChild, isChallenge } = useEnvironment();
   const isCooking = facts.cooks.includes(id) && !isQuiet;
   const remark = isCooking
-    ? reportOf(nodeOf(id)?.view.caption ?? "", isForChild)
+    ? isChallenge && facts.wasSlow
+      ? IMPATIENCE
+      : reportOf(nodeOf(id)?.view.caption ?? "", isForChild)
     : opinionOf(facts, isChallenge);
   const speaks = isCooking || (id === "c1" && !isQuiet);
   const bubble = {

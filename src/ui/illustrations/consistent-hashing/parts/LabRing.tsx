@@ -8,7 +8,13 @@ import { arc, inTracks, polar } from "./Table.tsx";
 const MAX_PLATES = 16;
 
 /** Draws the ring around the origin. A crashed server's arcs are gray. */
-export function LabRing({ facts, radius }: { readonly facts: Counter; readonly radius: number }) {
+export function LabRing({
+  facts,
+  radius,
+}: {
+  readonly facts: Omit<Counter, "placement">;
+  readonly radius: number;
+}) {
   const { nodeOf, isForChild } = useEnvironment();
   const { points, servers, keys } = facts;
   const isLarge = radius > 60;

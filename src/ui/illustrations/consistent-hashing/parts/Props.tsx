@@ -92,7 +92,7 @@ export function Plate({
         />
       )}
       {dish.emblem && (
-        <At x={isForChild ? size / 16 : 0} opacity={dish.open ? 0.35 : 1}>
+        <At x={isForChild ? size / 16 : 0} opacity={dish.open ? 0.5 : 1}>
           <Food name={dish.emblem} size={0.7 * size} />
         </At>
       )}

@@ -97,7 +97,8 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       : placed.filter(({ at }) => isLit(at));
   const isClock = only !== null && !isForChild;
   const isWide = radius > 120;
-  const plate = radius / (spotlight && !isWide ? 4.1 : 4.8);
+  const featured = isWide ? undefined : facts.featured;
+  const plate = radius / (featured ? 2.7 : spotlight && !isWide ? 4.1 : 4.8);
   const rim = radius / 11;
   // On a phone, the unlettered hats are larger while there are few of them.
   const hat = Math.max(1.1 * rim, isWide ? 0 : Math.min(19, 480 / points.length));
@@ -109,9 +110,13 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
     asked && stop !== undefined && span(asked.at, stop) > 0.045
       ? asked.at + span(asked.at, stop) - 0.028
       : null;
-  const outer = radius - rim / 2 - plate / 2 - 7;
+  const outer = radius - rim / 2 - plate / 2 - (featured ? 2 : 7);
   const orbit = radius + 1.1 * rim;
-  const plates = inTracks(keys, plate / (6 * outer));
+  const large = keys.filter(({ id }) => featured?.includes(id) ?? true);
+  const plates = inTracks(large, plate / (6 * outer));
+  /** Returns how far a dot is from the center. A dot moves inward if a plate would cover it. */
+  const dotDepth = (at: number, i: number) =>
+    large.some((dish) => Math.abs(dish.at - at) < 0.05) ? 0.5 * radius : radius - 14 - 9 * (i % 3);
   // On the clock face, a plate goes outside, where it can't cover a number.
   const depthOf = (track: number) => (isClock ? orbit + 0.85 * plate : outer - track * plate);
   // During a decision, the headline would be about the previous change, or would give away the answer.
@@ -195,6 +200,18 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             )}
           </g>
         ))}
+      {keys
+        .filter((dish) => !large.includes(dish))
+        .map(({ id, at, node, open }, i) => (
+          <Explained key={id} as="Dot: one of the other recipes" forChild="Dot: another book">
+            <circle
+              r={4}
+              opacity={open ? 0.5 : 1}
+              transform={`translate(${polar(at, dotDepth(at, i)).join(" ")})`}
+              style={{ fill: color(hueIn(facts, node)) }}
+            />
+          </Explained>
+        ))}
       {plates.map(
         ({ dish, track }) =>
           dish.emblem && (
@@ -215,7 +232,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
             <Plate
               dish={dish}
               hue={hueIn(facts, dish.node)}
-              size={dish === asked ? 1.25 * plate : plate}
+              size={dish === asked && !featured ? 1.25 * plate : plate}
             />
           ) : (
             <circle r={plate / 10} style={{ fill: color(hueIn(facts, dish.node)) }} />
@@ -235,7 +252,7 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
       {asked && tip !== null && (
         <>
           <path
-            d={`M${polar(asked.at, isClock ? radius : depthOf(plates.find(({ dish }) => dish === asked)!.track) + 0.65 * plate).join(" ")} L${arc(asked.at, tip - 0.008, orbit).slice(1)}`}
+            d={`M${polar(asked.at, isClock || featured ? radius : depthOf(plates.find(({ dish }) => dish === asked)!.track) + 0.65 * plate).join(" ")} L${arc(asked.at, tip - 0.008, orbit).slice(1)}`}
             strokeWidth={rim / 4}
             style={{ fill: "none", stroke: color("ink") }}
           />
@@ -277,11 +294,14 @@ export function Table({ facts, radius, seats, hidesLookup }: TableProps) {
                     }
                   />
                   {asked && facts.replicas.includes(server.id) && (
-                    <At x={(at > 0.9 ? 1.3 : -1.5) * plate} y={-6}>
+                    <At
+                      x={(at > 0.9 ? 1.3 : -1.5) * (featured ? 27 : plate)}
+                      y={featured ? -3 : -6}
+                    >
                       <Plate
                         dish={{ ...asked, open: false }}
                         hue={hueOf(server.epoch)}
-                        size={1.25 * plate}
+                        size={featured ? plate : 1.25 * plate}
                       />
                     </At>
                   )}
@@ -320,9 +340,9 @@ function SavedSeats({
   radius,
   isWide,
 }: Pick<TableProps, "facts" | "radius"> & { readonly isWide: boolean }) {
-  const { isForChild, isPlanning, isChallenge } = useEnvironment();
+  const { isForChild, isPlanning } = useEnvironment();
   const { spotlight, points, occupied, servers } = facts;
-  const size = (isWide || !isChallenge ? 32 : 25) * (spotlight ? 0.88 : 1);
+  const size = 32 * (spotlight ? 0.88 : 1);
   const orbit = radius + (isWide ? 34 : 22);
   const lit = points
     .filter(({ at }) => spotlight?.includes(at) && occupied.includes(at))
