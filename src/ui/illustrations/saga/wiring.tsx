@@ -32,7 +32,9 @@ function Picture({ width, height }: PictureProps<null>) {
   const { chain, isSolved } = ripple;
   const column = width / PARTIES.length;
   const [scale, size, person] = [column / 180, width > 500 ? 18 : 13, 0.56 * column];
-  const ground = 0.44 * height;
+  const ground = (width > 500 ? 0.41 : 0.38) * height;
+  // The grass has room for each service's name and, under it, its status.
+  const [status, verge] = width > 500 ? [38, 56] : [32, 47];
   const xOf = (place: number) => (place + 0.5) * column;
   const yOf = (row: number) => height * (0.65 + 0.145 * row);
   const dialOf = (id: Service) =>
@@ -48,12 +50,17 @@ function Picture({ width, height }: PictureProps<null>) {
   return (
     <>
       <Land width={width} height={height} ground={ground} />
-      <Scenery y={ground + 28} width={width} height={height - ground - 28} fill={SCENERY.sand} />
+      <Scenery
+        y={ground + verge}
+        width={width}
+        height={height - ground - verge}
+        fill={SCENERY.sand}
+      />
       <ExampleTag x={width - 8} y={16} anchor="end" size={13} />
       {PARTIES.map((id, i) => (
         <At key={id} x={xOf(i)} y={ground}>
           <path
-            d={`M0 28 V${height - ground - 6}`}
+            d={`M0 ${verge} V${height - ground - 6}`}
             strokeWidth={2}
             opacity={0.25}
             style={{ stroke: EDGE }}
@@ -68,10 +75,10 @@ function Picture({ width, height }: PictureProps<null>) {
               isSoldOut={id === "car"}
             />
           )}
-          {id === "car" && <Chip y={-0.85 * size} text="sold out" hue="bad" size={size} />}
-          <Text y={14} text={id} size={size} />
+          {id === "car" && <Chip y={status} text="sold out" hue="bad" size={Math.min(size, 15)} />}
+          <Text y={0.75 * size} text={id} size={size} />
           {id !== "c1" && id !== "car" && chain.includes(id) && (
-            <Chip y={-0.85 * size} text="refunded" hue="blue" size={size} />
+            <Chip y={status} text="refunded" hue="blue" size={Math.min(size, 15)} />
           )}
         </At>
       ))}

@@ -63,6 +63,8 @@ export function Service({ index, ...props }: Props) {
   const relevant =
     isContest && index > 0 ? records.filter((record) => record.endsWith("refused")) : records;
   const shown = lab || isRedundant ? [] : relevant.slice(column < 220 && !isContest ? -1 : -2);
+  // A refusal under a service that has stock again needs the rest of its story.
+  const isRestocked = isContest && index > 0 && shown.length === 1 && !isSoldOut;
   // The flight's bubble stands over its wires, so it waits until they're clear.
   const hasTurnedAway =
     index === 0 && isContest && !isBusy(props.messages, id) && records.includes("B1 refused");
@@ -164,6 +166,14 @@ export function Service({ index, ...props }: Props) {
               />
             </Explained>
           ))}
+        {isRestocked && (
+          <Chip
+            y={58}
+            text={isForChild ? "one came back" : "then restocked"}
+            hue="good"
+            size={13}
+          />
+        )}
         {hasTurnedAway && (
           <Bubble
             x={-10}
