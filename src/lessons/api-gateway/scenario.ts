@@ -110,7 +110,7 @@ const withGateways = (ids: readonly string[]) => ({
     "1234": "a fake",
     "“/films”": "movies",
     "“/tickets”": "tickets",
-    "A theater with no gateway": "The movie club",
+    "Who gets into the theater?": "The movie club",
     "both services": "both desks",
     floods: "runs to",
     "No key check!": "No card check!",

@@ -7,7 +7,7 @@ export interface Doors {
 }
 
 const doors = (id: string, facts: Doors) =>
-  fixedPicture(id, { name: "api-gateway/doors", title: "A theater with no gateway" }, facts);
+  fixedPicture(id, { name: "api-gateway/doors", title: "Who gets into the theater?" }, facts);
 
 export const examples = [
   doors("unguarded", { hasGuard: false }),

@@ -154,6 +154,6 @@ export default {
     [360, 300],
   ],
   describe: () =>
-    "In this example, Tickets and Films each have their own door. Eve walks in through one, and Bot through the other.",
+    "In this example, Tickets and Films each start with their own door. Eve walks in through one, and Bot through the other.",
   Picture,
 } satisfies Drawing<Doors>;
