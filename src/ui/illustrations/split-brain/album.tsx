@@ -21,12 +21,14 @@ import { OldPrimary } from "./parts/OldPrimary.tsx";
 import { remarksOnDisk } from "./parts/remarks.ts";
 import { Server } from "./parts/Server.tsx";
 import { TurnedAway } from "./parts/TurnedAway.tsx";
+import { visibleUpload } from "./parts/uploads.ts";
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Album>) {
   const { isForChild, isChallenge, you, nodeOf } = useEnvironment();
   const isWide = width > 500;
   const places = isWide ? WIDE : NARROW;
   const moodOf = (id: string) => (facts.erased?.client === id ? "sad" : undefined);
+  const uploadOf = (id: string) => visibleUpload(facts.uploads, id, messages, deciding);
   const traffic = facts.isLab ? messages : withPendingWrites(messages);
   const { isLab } = facts;
   // The lab's buttons and the narrow picture leave no room for the clients' phones.
@@ -122,7 +124,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {isLab && network}
       {hasPhones &&
         CLIENTS.map((id, i) => {
-          const upload = deciding === null ? facts.uploads[id] : undefined;
+          const upload = uploadOf(id);
           return (
             <At key={id} x={i === 0 ? 116 : width - 48} y={62}>
               <Client
@@ -182,15 +184,16 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
               <Person id={id} size={person} mood={deciding === null ? moodOf(id) : "neutral"} />
               <Chip y={isWide ? 54 : 34} text={id} size={isWide ? 15 : 13} />
             </LabNode>
-            {deciding === null && (isLab || facts.uploads[id]?.photo !== "Puppy") && (
-              <Speech
-                id={id}
-                x={isLab ? (1 - 2 * i) * 14 : 0}
-                y={isWide ? -46 : -20}
-                shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
-                size={isWide ? 15 : 13}
-              />
-            )}
+            {(deciding === null || uploadOf(id)) &&
+              (isLab || facts.uploads[id]?.photo !== "Puppy") && (
+                <Speech
+                  id={id}
+                  x={isLab ? (1 - 2 * i) * 14 : 0}
+                  y={isWide ? -46 : -20}
+                  shift={(1 - 2 * i) * ((isWide ? 24 : 40) - (isLab ? 6 : 0))}
+                  size={isWide ? 15 : 13}
+                />
+              )}
           </At>
         ))}
       {!isLab && network}

@@ -108,6 +108,8 @@ const CORNER = ["c1", "n1"];
 const BEND = 50;
 const STEPS = Array.from({ length: 51 }, (_, i) => i / 50);
 
+const hasClient = ({ from, to }: Traveler): boolean => from.startsWith("c") || to.startsWith("c");
+
 /** Whether a message is part of the story. The rest is routine, such as confirmations and the pings to a backup. */
 function matters(message: Traveler, { albums, watch }: Albums): boolean {
   const { label, from, to, fate } = message;
@@ -127,7 +129,7 @@ function matters(message: Traveler, { albums, watch }: Albums): boolean {
       to !== "n1" &&
       !recipient?.photos.some(({ photo }) => photo === photoIn(message))
     );
-  return from.startsWith("c") || to.startsWith("c");
+  return hasClient(message);
 }
 
 /** Relabels a refusal with its reason. */
@@ -284,7 +286,7 @@ function Network({
 }
 
 function Picture({ facts, width, height, time, messages, deciding }: PictureProps<Albums>) {
-  const { isForChild, isCut } = useEnvironment();
+  const { actionOn, isForChild, isCut } = useEnvironment();
   const isWide = width > 500;
   const layout = isWide ? WIDE : NARROW;
   const { book, person, places, corner } = layout;
@@ -307,7 +309,12 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
   );
   const isRobbed = (id: string) =>
     !isHidden && saved.some((one) => one.client === id && one.isLost && (isSettled || !one.copies));
-  const remarks = isWide && !isHidden && !hasPlug ? remarksOnAlbums(screens, erased) : [];
+  // In the narrow picture, the remarks take the place of the clients' links, so those must be idle.
+  const hasRoom =
+    isWide ||
+    (!actionOn({ type: "link", from: "c1", to: "n1" }) &&
+      !messages.some((one) => one.fate === "flying" && hasClient(one)));
+  const remarks = hasRoom && !isHidden && !hasPlug ? remarksOnAlbums(screens, erased) : [];
   const verdict = isHidden ? null : verdictOn(facts);
   return (
     <>
@@ -372,6 +379,7 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
         layout={layout}
         messages={messages
           .filter((one) => matters(one, facts))
+          .filter((one) => isWide || remarks.length === 0 || !hasClient(one))
           .map((one) => (isWide ? withReason(one) : one))}
         isSplit={isSplit}
         isHidden={isHidden}
@@ -380,12 +388,17 @@ function Picture({ facts, width, height, time, messages, deciding }: PictureProp
       {remarks.map((text, i) => (
         <Bubble
           key={text}
-          x={at(`c${i + 1}`).x + (i === 0 ? 50 : 42)}
-          y={32}
-          side="right"
-          text={text}
+          {...(isWide
+            ? { x: at(`c${i + 1}`).x + (i === 0 ? 50 : 42), y: 32, side: "right" as const }
+            : {
+                x: at(`c${i + 1}`).x - (i === 0 ? 18 : 26),
+                y: 74,
+                side: "below" as const,
+                shift: i === 0 ? 42 : 28,
+              })}
+          text={isWide ? text : text.replace("No, it’s\n", "No, ").replace("\n", " ")}
           hue="bad"
-          size={15}
+          size={isWide ? 15 : 13}
         />
       ))}
       {verdict && (
