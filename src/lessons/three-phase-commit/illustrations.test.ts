@@ -109,3 +109,9 @@ test("the second booking gets the whole party", () => {
   const booked = { state: "committed" };
   expect(factsAt("7-quorums", 5.8, "party")).toMatchObject({ shops: [booked, booked, booked] });
 });
+
+test("the state diagram stops while the band is still uncertain", () => {
+  expect(factsAt("2-slow-band", 1.45, "states")).toMatchObject({
+    shops: [{ state: "committable" }, { state: "committable" }, { state: "uncertain" }],
+  });
+});

@@ -148,7 +148,7 @@ function titleOf(world: World): string {
   return `Booking the party with ${isTwoPhase(world) ? "2PC" : "3PC"}`;
 }
 
-const streetMetric = (id: string, extras: Pick<Street, "wantsCommit"> = {}) =>
+const streetMetric = (id: string, extras: Pick<Street, "wantsCommit" | "marksView"> = {}) =>
   withCrashes(id, (world) => ({
     type: "illustration",
     name: "three-phase-commit/street",
@@ -208,6 +208,7 @@ const islands = (id: string, isNumbered: boolean) =>
   });
 
 export const closeUps = [
+  streetMetric("worlds", { marksView: true }),
   silence("fail-stop", true),
   silence("too-slow", false),
   fixedPicture("hasty-abort", {

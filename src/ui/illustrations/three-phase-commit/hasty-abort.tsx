@@ -1,13 +1,12 @@
 /** A majority that skips the pre-abort. The learner looks for the faults that make the next backup commit anyway. */
 import { useState } from "react";
 import type { Shop } from "../../../protocols/two-phase-commit/street.ts";
-import { Button, Pressable } from "../kit/Button.tsx";
+import { Button } from "../kit/Button.tsx";
 import { Cheer } from "../kit/Cheer.tsx";
 import {
   Arrow,
   At,
   Bubble,
-  Chip,
   color,
   ExampleTag,
   Text,
@@ -116,25 +115,22 @@ function Picture({ width, height }: PictureProps<null>) {
         hue="blue"
         width={4}
         isLost={isLost}
-        progress={isHealed && !isLost ? 1 : 0.8}
+        progress={isHealed || isLost || width < 500 ? 1 : 0.8}
       />
-      <Pressable label={drop} onPress={() => change({ isDropped: !isDropped })}>
-        <rect
-          x={xOf(1)}
-          y={road - 18}
-          width={xOf(2) - xOf(1)}
-          height={36}
-          style={{ fill: "transparent" }}
-        />
-        <Chip
-          x={0.66 * width}
-          y={road}
-          text="abort"
-          hue="blue"
-          look={isDropped ? "gone" : "solid"}
-          size={size + 2}
-        />
-      </Pressable>
+      <At x={0.66 * width} y={road}>
+        <Button
+          label={drop}
+          width={7 * size}
+          height={32}
+          onPress={() => change({ isDropped: !isDropped })}
+        >
+          <Text
+            text={isDropped ? "Dropped" : drop}
+            hue={isDropped ? "bad" : undefined}
+            size={size}
+          />
+        </Button>
+      </At>
       <At x={width / 2} y={height - 25}>
         <Button
           label={action}

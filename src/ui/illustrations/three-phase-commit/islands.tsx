@@ -16,22 +16,26 @@ import {
 } from "../kit/index.ts";
 import { hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
 import { PosedShop } from "../two-phase-commit/parts/Vignette.tsx";
+import { painted } from "../two-phase-commit/parts/Wires.tsx";
+import { Seesaw } from "./parts/Seesaw.tsx";
 
 /** These places and widths are fractions of the picture's width. */
 const COLUMNS = [0.16, 0.54, 0.84];
 const ISLANDS = [
-  { left: 0.005, span: 0.31, text: "1 of 3:\ntoo few", age: "Older:\nloses", hue: "warning" },
-  { left: 0.385, span: 0.61, text: "2 of 3:\na majority", age: "Newer:\nwins", hue: "good" },
+  { left: 0.005, span: 0.31, text: "1 of 3:\ntoo few", hue: "warning" },
+  { left: 0.385, span: 0.61, text: "2 of 3:\na majority", hue: "good" },
 ] as const;
 
 function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
   const { shops, attempts, isNumbered } = facts;
   const [zoom, size] = width > 500 ? [1.6, 20] : [1, 13];
-  const [ground, road] = [0.61 * height, 0.87 * height];
+  // The seesaw needs the bottom of the picture, so the shops move up.
+  const [ground, road] = [(isNumbered ? 0.47 : 0.61) * height, 0.87 * height];
+  const [older, newer] = shops.map(({ record }) => record);
   return (
     <>
       <Scenery width={width} height={height} rx={12} fill={SCENERY.water} />
-      {ISLANDS.map(({ left, span, text, age, hue }) => (
+      {ISLANDS.map(({ left, span, text, hue }) => (
         <At key={hue} x={left * width}>
           <Scenery y={8} width={span * width} height={height - 16} rx={28} fill={SCENERY.sand} />
           <Scenery
@@ -42,14 +46,16 @@ function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
             rx={24}
             fill={SCENERY.grass}
           />
-          <Text
-            x={(span * width) / 2}
-            y={0.12 * height}
-            text={isNumbered ? age : text}
-            hue={hue}
-            size={size + 3}
-            weight={800}
-          />
+          {!isNumbered && (
+            <Text
+              x={(span * width) / 2}
+              y={0.12 * height}
+              text={text}
+              hue={hue}
+              size={size + 3}
+              weight={800}
+            />
+          )}
         </At>
       ))}
       <path
@@ -67,12 +73,12 @@ function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
             height={0.34 * height}
             state={state}
           />
-          {isBackup && <Crown x={-0.09 * width} y={0.25 * height} size={26 * zoom} />}
+          {isBackup && <Crown x={-0.09 * width} y={ground - 0.36 * height} size={26 * zoom} />}
           {isNumbered && isBackup && state === "abortable" && (
             <Explained as="Attempt: each takeover gets its own number, and a higher one is newer">
               <Chip
                 x={-0.09 * width + 16 * zoom}
-                y={0.235 * height}
+                y={ground - 0.375 * height}
                 anchor="start"
                 text={`${width > 500 ? "attempt " : ""}#${attempts[i]}`}
                 hue="orange"
@@ -80,9 +86,9 @@ function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
               />
             </Explained>
           )}
-          <Text y={0.655 * height} text="Log" size={size} />
+          {!isNumbered && <Text y={0.655 * height} text="Log" size={size} />}
           <Chip
-            y={0.73 * height}
+            y={(isNumbered ? 0.53 : 0.73) * height}
             text={(isNumbered ? record : record?.replace(/ #\d+$/, "")) ?? "empty"}
             hue={hueOfWord(state)}
             look="solid"
@@ -99,15 +105,24 @@ function Picture({ facts, width, height, messages }: PictureProps<Islands>) {
           size={size}
         />
       )}
-      <At y={road} scale={zoom}>
-        <Link
-          a="p2"
-          b="p3"
-          from={[(0.5 * width) / zoom, 0]}
-          to={[(0.88 * width) / zoom, 0]}
-          messages={messages.filter(({ label }) => label !== "got it" && label !== "done")}
-        />
-      </At>
+      {isNumbered && older?.includes("#") && newer?.includes("#") && (
+        <At x={width / 2} y={height - 3}>
+          <Seesaw older={older} newer={newer} isWide={width > 500} />
+        </At>
+      )}
+      {!isNumbered && (
+        <At y={road} scale={zoom}>
+          <Link
+            a="p2"
+            b="p3"
+            from={[(0.5 * width) / zoom, 0]}
+            to={[(0.88 * width) / zoom, 0]}
+            messages={messages
+              .filter(({ label }) => label !== "got it" && label !== "done")
+              .map(painted)}
+          />
+        </At>
+      )}
     </>
   );
 }

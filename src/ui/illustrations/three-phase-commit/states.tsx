@@ -17,6 +17,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Good, hueOfWord } from "../two-phase-commit/parts/Goods.tsx";
+import { Barrier } from "./parts/Barrier.tsx";
 import { Grandma } from "./parts/Grandma.tsx";
 
 type Move = readonly [from: ShopState, to: ShopState, label: string];
@@ -29,8 +30,22 @@ const MOVES: readonly Move[] = [
   ["committable", "aborted", "abort (rare)"],
   ["committable", "committed", "commit"],
 ];
-/** The column of each state in the top row. “Aborted” is below the second one. */
-const COLUMNS: Partial<Record<ShopState, number>> = { free: 0, committable: 2, committed: 3 };
+/** The column of each state in the top row. “Aborted” is below them. */
+const COLUMNS: Partial<Record<ShopState, number>> = {
+  free: 0,
+  uncertain: 1,
+  committable: 2,
+  committed: 3,
+};
+
+/** A phone's arrows are too short for labels, so the words go beside them, at this x and this far below the top row. */
+const PHONE_LABELS = [
+  ["yes", "uncertain", 89, -16],
+  ["no", "aborted", 88, 66],
+  ["pre-\ncommit", "committable", 185, 34],
+  ["commit", "committed", 280, 39],
+  ["abort", "aborted", 184, 68],
+] as const;
 
 /** What a participant knows in each state. */
 const KNOWLEDGE: Partial<Record<ShopState, string>> = {
@@ -39,26 +54,20 @@ const KNOWLEDGE: Partial<Record<ShopState, string>> = {
   committable: "Everyone\nvoted yes.",
   committed: "The party\nis on!",
 };
+const SHOPS = ["hall", "bakery", "band"];
 /** The legend's entry for each shop's piece. */
 const PIECES = ["Balloons: the hall", "Cake: the bakery", "Drum: the band"] as const;
 
 /** Returns the space on which a shop's piece stands. */
 const spaceOf = ({ state }: Shop): ShopState => (state === "abortable" ? "uncertain" : state);
 
-/** Draws the guest of honor, who comments on the state of her party. */
-function Commentary({ facts: { shops }, width, height }: PictureProps<States>) {
+/** Draws the guest of honor, who is tired of waiting. */
+function Commentary({ width, height }: PictureProps<States>) {
   const size = 0.2 * height + 28;
-  const isOn = shops.every(({ state }) => state === "committed");
   return (
     <At x={width - 0.65 * size} y={height - 0.64 * size}>
-      <Grandma size={0.64 * size} mood={isOn ? "happy" : "neutral"} />
-      <Bubble
-        x={-0.5 * size}
-        side="left"
-        size={17}
-        hue={isOn ? "good" : undefined}
-        text={isOn ? "100 candles,\nplease!" : "I’m not getting\nany younger."}
-      />
+      <Grandma size={0.64 * size} mood="neutral" />
+      <Bubble x={-0.5 * size} side="left" size={17} text={"I’m not getting\nany younger."} />
     </At>
   );
 }
@@ -75,9 +84,12 @@ function Picture(props: PictureProps<States>) {
   const [top, bottom] = [0.42 * height, 0.82 * height];
   const margin = isNarrow ? 42 : 64;
   const placeOf = (state: ShopState): Point => [
-    margin + ((width - 2 * margin) * (COLUMNS[state] ?? 1)) / 3,
+    margin + ((width - 2 * margin) * (COLUMNS[state] ?? (isNarrow ? 1.5 : 1))) / 3,
     state === "aborted" ? bottom : top,
   ];
+  const laggards = shops.filter(({ state, isDown }) => state === "uncertain" && !isDown);
+  const [laggard] = laggards;
+  const gate = (placeOf("committable")[0] + placeOf("committed")[0]) / 2;
   return (
     <>
       <Scenery width={width} height={height} fill={SCENERY.wall} />
@@ -99,10 +111,27 @@ function Picture(props: PictureProps<States>) {
             hue={hueOfWord(to)}
             isDashed={from === "committable" && to === "aborted"}
             labelAt={0.48}
-            label={isNarrow ? undefined : label}
+            label={isNarrow || (laggard && to === "committed") ? undefined : label}
           />
         </Explained>
       ))}
+      {isNarrow &&
+        PHONE_LABELS.map(([text, to, x, y]) => (
+          <Text key={text} x={x} y={top + y} text={text} hue={hueOfWord(to)} size={13} />
+        ))}
+      {laggard && (
+        <At x={gate} y={top}>
+          <Barrier height={1.7 * radius} />
+          <Bubble
+            y={isNarrow ? 52 : 46}
+            side="below"
+            shift={isNarrow ? 14 : 0}
+            text={`No commit yet:\n${laggards.length > 1 ? "the shops are" : `the ${SHOPS[shops.indexOf(laggard)] ?? "last shop"} is`}\nstill uncertain`}
+            hue="bad"
+            size={isNarrow ? 14 : 17}
+          />
+        </At>
+      )}
       {spaces.map((state) => {
         const [x, y] = placeOf(state);
         const knowledge = KNOWLEDGE[state];

@@ -14,6 +14,7 @@ import { layoutOf } from "../two-phase-commit/parts/layout.ts";
 import { streetDrawing } from "../two-phase-commit/parts/street-drawing.tsx";
 import { isBlocked, isCommitHidden, isOutnumbered } from "./parts/blocked.ts";
 import { Letdown } from "./parts/Letdown.tsx";
+import { SameView } from "./parts/SameView.tsx";
 
 const isConfirmation = ({ label }: Traveler): boolean => label === "done";
 
@@ -57,11 +58,9 @@ function messagesOf({ facts, messages, width }: PictureProps<Street>): readonly 
 }
 
 function Picture(props: PictureProps<Street>) {
-  const { shops, isLab, isDown, wantsCommit } = props.facts;
-  const { client, person, columns, top, shopHeight, isFull, isNarrow } = layoutOf(
-    props.width,
-    props.height,
-  );
+  const { shops, isLab, isDown, wantsCommit, marksView } = props.facts;
+  const layout = layoutOf(props.width, props.height);
+  const { client, person, columns, top, shopHeight, isFull, isNarrow } = layout;
   const { isChallenge, isForChild, nodeOf, you, isCutEitherWay } = useEnvironment();
   // In final-challenge.md, option n of the second question cuts off the n shops on the right.
   const crackAt = (count: number): Point => [
@@ -103,7 +102,7 @@ function Picture(props: PictureProps<Street>) {
       : "No split: all three shops agree";
   const isStuck = props.deciding === null && isBlocked(props.facts, props.messages);
   // On a phone's strip, Alice's complaint needs the room.
-  const isJammed = isStuck && !isForChild && !isChallenge && (isFull || !isNarrow);
+  const isJammed = isStuck && !marksView && !isForChild && !isChallenge && (isFull || !isNarrow);
   const jam = isShort ? "Blocked" : "Blocked: Monday stays locked";
   const sign = isFull
     ? { x: props.width / 2, y: top - (isNarrow ? 42 : 58), size: isNarrow ? 13 : 18 }
@@ -124,7 +123,7 @@ function Picture(props: PictureProps<Street>) {
   const messages = isSolo || isJammed ? [] : messagesOf(props);
   // Grandma fits only if the hall's wires are gone and the bakery's message has moved the guests aside.
   const hasRoom =
-    !isShort &&
+    isFull &&
     isCutEitherWay("p1", "p3") &&
     messages.some(({ from, to }) => from === "p2" && to === "p3");
   const isLetDown =
@@ -155,7 +154,8 @@ function Picture(props: PictureProps<Street>) {
           look="solid"
         />
       )}
-      {isLetDown && <Letdown x={0.45 * props.width} bottom={props.height} />}
+      {isLetDown && <Letdown width={props.width} height={props.height} />}
+      {marksView && isStuck && !isFull && <SameView layout={layout} />}
       <Handle setting="crack" at={crackAt} isBare />
       {isSolo && (
         <Bubble

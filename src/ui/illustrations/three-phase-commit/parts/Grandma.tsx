@@ -1,8 +1,11 @@
-import { At, EDGE, Head, SCENERY, tint, type Mood } from "../../kit/index.ts";
+import { At, EDGE, Head, SCENERY, tint, WHITE, type Mood } from "../../kit/index.ts";
 
 /** Draws the guest of honor. The origin is the center of her head, and `size` is its height. */
 export function Grandma({ size, mood }: { readonly size: number; readonly mood: Mood }) {
-  const hair = { strokeWidth: 1.6, style: { fill: SCENERY.stone, stroke: EDGE } };
+  const hair = {
+    strokeWidth: 1.6,
+    style: { fill: `light-dark(${SCENERY.stone}, ${WHITE})`, stroke: EDGE },
+  };
   return (
     <At scale={size / 46}>
       <path
@@ -15,7 +18,7 @@ export function Grandma({ size, mood }: { readonly size: number; readonly mood: 
         fill="none"
         strokeWidth={4}
         strokeDasharray="0 5"
-        style={{ stroke: SCENERY.paper }}
+        style={{ stroke: WHITE }}
       />
       <circle cy={-28} r={9} {...hair} />
       <Head look={7} size={46} mood={mood} />
