@@ -5,15 +5,24 @@ import { withBrokenPromise } from "./parts/broken-promise.ts";
 import { CommitPoint } from "./parts/CommitPoint.tsx";
 import { Guess } from "./parts/Guess.tsx";
 import { Plan } from "./parts/Plan.tsx";
-import { streetDrawing } from "./parts/street-drawing.tsx";
+import { areShopsStranded } from "./parts/stranded.ts";
+import { streetDrawing, StreetPicture } from "./parts/street-drawing.tsx";
 
 function Picture(props: PictureProps<Street>) {
-  const isMisled = useEnvironment().nodeOf("c1")?.outcomes?.latest.note === "misled";
+  const { nodeOf, isChallenge, isCutEitherWay, you } = useEnvironment();
+  const isMisled = nodeOf("c1")?.outcomes?.latest.note === "misled";
   if (props.facts.marksView) return <Guess {...props} />;
+  // The lesson explains the shops' stopwatches when the coordinator first crashes, and they matter only in such runs.
+  const hasShopTimers =
+    props.facts.isLab ||
+    Boolean(isChallenge) ||
+    props.facts.shops.some(({ id }) => id === you) ||
+    areShopsStranded(props.facts, isCutEitherWay);
   return (
     <>
-      <streetDrawing.Picture
+      <StreetPicture
         {...props}
+        hasShopTimers={hasShopTimers}
         facts={isMisled ? withBrokenPromise(props.facts) : props.facts}
       />
       <CommitPoint {...props} />

@@ -1,6 +1,11 @@
 /** What the shops sell, the padlock that reserves it, and the colors of the protocol's words. */
 import { At, color, EDGE, SCENERY, SURFACE, Text, tint, type Hue } from "../../kit/index.ts";
 
+/** The scenery's yellow turns brown in the dark theme, so brass and light bulbs use this one. */
+export const GOLD = `light-dark(${SCENERY.sun}, var(--star))`;
+/** This color stays dark in both themes. */
+const ON_GOLD = `light-dark(var(--ink), ${SURFACE})`;
+
 const HUES: Readonly<Record<string, Hue>> = {
   yes: "good",
   commit: "good",
@@ -79,7 +84,7 @@ function Drum() {
       <path
         d="M-26 2 L-16 26 L-7 7 L2 28 L11 6 L19 25 L26 2"
         fill="none"
-        style={{ stroke: SCENERY.sun }}
+        style={{ stroke: GOLD }}
       />
       <ellipse cy={-3} rx={27} ry={9} style={{ fill: SCENERY.paper }} />
       <path d="M-26 -28 L-5 -8 M26 -28 L5 -8" strokeWidth={3.5} />
@@ -148,10 +153,13 @@ export function Padlock({ day }: { readonly day: string | null }) {
         height={24}
         rx={5}
         strokeWidth={2}
-        style={{ fill: day ? SCENERY.sun : SURFACE, stroke: EDGE }}
+        style={{
+          fill: day ? GOLD : SURFACE,
+          stroke: day ? `light-dark(${EDGE}, ${SURFACE})` : EDGE,
+        }}
       />
       {day ? (
-        <Text y={2} text={day.slice(0, 3)} size={13} />
+        <Text y={2} text={day.slice(0, 3)} size={13} fill={ON_GOLD} />
       ) : (
         <circle cy={2} r={3} style={{ fill: EDGE }} />
       )}

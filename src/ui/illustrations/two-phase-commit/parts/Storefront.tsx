@@ -18,7 +18,7 @@ import {
   tint,
   useEnvironment,
 } from "../../kit/index.ts";
-import { Good, hueOfWord, Padlock } from "./Goods.tsx";
+import { GOLD, Good, hueOfWord, Padlock } from "./Goods.tsx";
 
 const SLIP = 22;
 const STRIPES = 8;
@@ -146,7 +146,7 @@ function Roof({ index, width, height, isDown }: RoofProps) {
         strokeWidth={7}
         strokeDasharray="0 13"
         strokeLinecap="round"
-        style={{ stroke: isDown ? SCENERY.metal : SCENERY.sun }}
+        style={{ stroke: isDown ? SCENERY.metal : GOLD }}
       />
     </>
   );
@@ -283,6 +283,8 @@ interface StorefrontProps extends WindowProps {
   readonly isPlain?: boolean;
   /** Keeps the timer and the crown on the roof, because there is no room above it. */
   readonly isLow?: boolean;
+  /** Whether to show how much longer it will wait for the decision. */
+  readonly hasTimer?: boolean;
 }
 
 /** Draws a shop with the origin at the top center of its roof. */
@@ -292,6 +294,7 @@ export function Storefront({
   hasCrashed,
   isPlain,
   isLow,
+  hasTimer = true,
   ...props
 }: StorefrontProps) {
   const { shop, index, width, height, isLab } = props;
@@ -371,7 +374,7 @@ export function Storefront({
         look="solid"
         size={isLarge ? 16 : 13}
       />
-      {!isHidden && shop.lock && (
+      {hasTimer && !isHidden && shop.lock && (
         <At x={width / 2 - 10} y={isLarge ? 2 : isLow ? 13 : -6}>
           <Countdown id={shop.id} time={time} size={isLarge ? 30 : 20} />
         </At>

@@ -118,7 +118,7 @@ const isDistant = ({ to, fate, progress }: Traveler, deciding: string | null): b
 const VALUES = Array.from({ length: 8 }, (_, i) => String(i + 1));
 
 /** Gives a message the color that its word has in the shops' windows. */
-function painted(message: Traveler): Traveler {
+export function painted(message: Traveler): Traveler {
   const hue = hueOfWord(message.label);
   const value = VALUES.find((one) => hue !== "gray" && hueOf(one) === hue);
   return value === undefined ? message : { ...message, value };

@@ -69,7 +69,12 @@ function Cracks({ facts: { shops }, width, height, deciding }: PictureProps<Stre
     );
 }
 
-function Picture(given: PictureProps<Street>) {
+interface StreetProps extends PictureProps<Street> {
+  /** Whether the shops show their stopwatches. */
+  readonly hasShopTimers?: boolean;
+}
+
+export function StreetPicture({ hasShopTimers = true, ...given }: StreetProps) {
   const { isForChild, you, nodeOf } = useEnvironment();
   // A learner who is in doubt can't see the other nodes between decisions either.
   const isInDoubt = given.facts.shops.some(({ id, state }) => id === you && state === "in doubt");
@@ -133,6 +138,7 @@ function Picture(given: PictureProps<Street>) {
             isLab={facts.isLab}
             isBehind={facts.shops.some(({ tx }) => tx > shop.tx)}
             isPlain={isPlain}
+            hasTimer={hasShopTimers}
             isLow={isNarrow && !isFull}
             isInTheWay={isVisitorRefused && i === 0 && shop.lock !== null}
             hasCrashed={facts.crashed?.includes(shop.id) ?? false}
@@ -179,5 +185,5 @@ export const streetDrawing: Drawing<Street> = {
     ]
       .filter(Boolean)
       .join(" "),
-  Picture,
+  Picture: StreetPicture,
 };
