@@ -10,14 +10,21 @@ export function outlookOf(
     recent,
     threads,
     isScored,
+    orders,
     failedOrders,
     paidOrders,
-  }: Pick<Store, "recent" | "threads" | "isScored" | "failedOrders" | "paidOrders">,
+    failedPages,
+  }: Pick<
+    Store,
+    "recent" | "threads" | "isScored" | "orders" | "failedOrders" | "paidOrders" | "failedPages"
+  >,
   isOrder: boolean,
   time: number,
 ): Visit["result"] | "waiting" | null {
-  // The line drains after the rush, and those last successes would hide that most orders failed.
-  if (isScored && isOrder && failedOrders > paidOrders) return "failed";
+  const pages = (recent.at(-1)?.serial ?? 0) - orders;
+  const isFailing = isOrder ? failedOrders > paidOrders : failedPages > pages / 2;
+  // In the final challenge's rush, a few recent successes must not hide that most requests failed.
+  if (isScored && isFailing) return "failed";
   const results = recent.filter((visit) => visit.isOrder === isOrder).map((visit) => visit.result);
   const countOf = (kind: Visit["result"]) => results.filter((one) => one === kind).length;
   // In the final challenge's rush, the latest result would flash, so the most common one takes its place.
