@@ -28,7 +28,12 @@ import {
   tail,
 } from "../../protocols/scatter-gather/metrics.ts";
 import { merge, timeline } from "../../protocols/scatter-gather/figure.ts";
-import { basicLibrary, library, libraryOnBudget } from "../../protocols/scatter-gather/library.ts";
+import {
+  basicLibrary,
+  countingLibrary,
+  library,
+  libraryOnBudget,
+} from "../../protocols/scatter-gather/library.ts";
 import { LEAF, leaf } from "../../protocols/scatter-gather/leaf.ts";
 import {
   bothReplicasQueried,
@@ -137,6 +142,7 @@ export const scenario = lesson({
     merge,
     library,
     basicLibrary,
+    countingLibrary,
     libraryOnBudget,
     searches,
     odds,

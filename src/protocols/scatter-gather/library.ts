@@ -53,6 +53,8 @@ export interface Library {
   readonly hasBudget?: boolean;
   /** Whether the picture leaves out the spare copies and shows how the root merges the hits. */
   readonly isBasic?: boolean;
+  /** Whether the picture leaves out the timing and shows only which responses the root counts. */
+  readonly isCounting?: boolean;
 }
 
 /** Picks each hit's picture. Only two copies of the same hit look alike, unless the pictures run out. */
@@ -123,4 +125,5 @@ const variantOf = (id: string, extras: Partial<Library>): typeof library => ({
 });
 
 export const basicLibrary = variantOf("basic-library", { isBasic: true });
+export const countingLibrary = variantOf("counting-library", { isCounting: true });
 export const libraryOnBudget = variantOf("library-on-budget", { hasBudget: true });

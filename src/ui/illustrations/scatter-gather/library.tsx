@@ -22,6 +22,7 @@ import {
   type Point,
 } from "../kit/index.ts";
 import { Books } from "./parts/Books.tsx";
+import { Checklist } from "./parts/Checklist.tsx";
 import { Board, Screen, Tally } from "./parts/Desk.tsx";
 import { DISCARD, FewLeaves, MERGE } from "./parts/FewLeaves.tsx";
 import { Forecast } from "./parts/Forecast.tsx";
@@ -197,7 +198,9 @@ function Picture(props: PictureProps<Library>) {
         <Screen facts={facts} time={time} mood={mood} {...screen} />
       </At>
       <At x={board.x} y={board.y}>
-        {isFew ? (
+        {facts.isCounting ? (
+          <Checklist facts={facts} {...board} />
+        ) : isFew ? (
           <Board isPaired={!isTall} facts={facts} time={time} {...board} />
         ) : (
           <Tally facts={facts} {...board} />

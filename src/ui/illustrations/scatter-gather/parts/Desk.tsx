@@ -37,7 +37,7 @@ function ticksUpTo(span: number, steps: number): number[] {
   return Array.from({ length: Math.floor(span / step) + 1 }, (_, i) => i * step);
 }
 
-function Frame(size: Pick<Props, "width" | "height">) {
+export function Frame(size: Pick<Props, "width" | "height">) {
   return (
     <rect {...size} rx={6} strokeWidth={4} style={{ fill: SCENERY.paper, stroke: SCENERY.wood }} />
   );

@@ -7,6 +7,7 @@ import {
   Chip,
   color,
   Envelope,
+  Explained,
   Link,
   Token,
   useEnvironment,
@@ -26,11 +27,14 @@ function Parcel({
   message: { from, to, label, value, progress },
   isWide,
   hasRoom,
+  isBrief,
 }: {
   readonly message: Traveler;
   readonly isWide: boolean;
   /** Whether its path has room for a label or for scores. */
   readonly hasRoom: boolean;
+  /** Whether a response shows only its best hit. */
+  readonly isBrief: boolean;
 }) {
   const hue = shardHue(Number(value));
   if (to !== "root" || !hasRoom)
@@ -43,6 +47,12 @@ function Parcel({
       <Envelope hue={hue} size={isWide ? 36 : 24} />
     );
   const hits = label.split(", ").map((score) => ({ shard: Number(value), score }));
+  if (isBrief)
+    return (
+      <Explained as="Response: shown as the score of its best hit">
+        <Chip text={hits[0]!.score} hue={hue} look="solid" size={isWide ? 22 : 15} />
+      </Explained>
+    );
   return (
     <>
       <Books hits={hits} isLarge={isWide} />
@@ -60,7 +70,17 @@ export interface LeavesProps extends PictureProps<Library> {
 }
 
 export function FewLeaves({ facts, width, height, messages, desk }: LeavesProps) {
-  const { leaves, waits, began, hedged, ended, waited, hits, isBasic = false } = facts;
+  const {
+    leaves,
+    waits,
+    began,
+    hedged,
+    ended,
+    waited,
+    hits,
+    isBasic = false,
+    isCounting = false,
+  } = facts;
   const { you, isLab, isForChild, isChallenge } = useEnvironment();
   // A learner who plays the root sees the leaves' state only after the last decision, when a long search is over.
   const isHidden = you !== null && (waited ?? 0) < LATE;
@@ -142,7 +162,7 @@ export function FewLeaves({ facts, width, height, messages, desk }: LeavesProps)
           <Bookcase
             leaf={leaf}
             hasSpare={!isBasic}
-            isSpareAsked={isSpareAsked}
+            isSpareAsked={isCounting ? (waits.at(i - 1)?.isCountedTwice ?? false) : isSpareAsked}
             trip={
               showsTrips && began !== null && !isForChild && !isChallenge
                 ? `${trip}${isWide ? " round trip" : ""}`
@@ -181,6 +201,7 @@ export function FewLeaves({ facts, width, height, messages, desk }: LeavesProps)
                 <Parcel
                   message={message}
                   isWide={isWide}
+                  isBrief={isCounting}
                   hasRoom={isQuery ? flying.length === 1 && out >= near : message === response}
                 />
               </Token>
