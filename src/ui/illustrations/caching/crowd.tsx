@@ -29,6 +29,8 @@ const SWAMPED = 20;
 const MOST_SLIPS = 100;
 /** The one reader who queries for everyone is drawn this many times as large as the others. */
 const HERO = 2.2;
+/** Readers who haven't missed fade away as others start to wait, and they're gone once this many are waiting. */
+const FADED = 30;
 
 const inHall = (places: Crowd["places"]): number => places.filter((one) => one === "hall").length;
 
@@ -98,6 +100,7 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
   const isStory = isTall && !isChallenge && !hasRope;
   const waited = isStory ? served.filter(Boolean).length : 0;
   const answered = isStory && isSwamped ? queries - counts.kitchen : 0;
+  const bystanders = isStory && hasHero ? Math.max(0, 1 - counts.board / FADED) : 1;
   const dish = Math.min(0.4 * box.width, 0.55 * box.height);
   const label = {
     y: box.y + box.height + (isTall ? 19 : 14),
@@ -182,15 +185,18 @@ function Picture({ facts, width, height, time, messages }: PictureProps<Crowd>) 
           ),
       )}
       {heads.map(({ place, x, y }, i) => (
-        <Person
-          key={i}
-          x={x}
-          y={y}
-          look={i}
-          shirt={place !== "hall" ? SHIRTS[place] : isStory && served[i] ? SHIRTS.board : undefined}
-          size={hasHero && place === "kitchen" ? HERO * size : size}
-          mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
-        />
+        <g key={i} opacity={place === "hall" ? bystanders : 1}>
+          <Person
+            x={x}
+            y={y}
+            look={i}
+            shirt={
+              place !== "hall" ? SHIRTS[place] : isStory && served[i] ? SHIRTS.board : undefined
+            }
+            size={hasHero && place === "kitchen" ? HERO * size : size}
+            mood={counts.board > 0 && place === "kitchen" ? "neutral" : MOODS[place]}
+          />
+        </g>
       ))}
       {hits.map(({ id, value, x, y }, i) => {
         // A hit that would overlap an earlier one stays hidden until they part.
