@@ -47,7 +47,7 @@ function explainRefusal({ refusal, hub, isElecting }: Yard, isFull: boolean): st
   if (!refusal || !hub || isElecting) return null;
   const { candidate, voters, city } = refusal;
   return isFull
-    ? `${voters.join(" and ")} refused to vote for ${candidate}\nbecause it didn’t have ${city} yet`
+    ? `${voters.join(" and ")} refused to vote for ${candidate}:\nit had no ${city} yet`
     : `${candidate} lost the vote: it had no ${city} yet`;
 }
 
@@ -55,7 +55,12 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const { isForChild, isCut, isLab, you } = useEnvironment();
   // In a scene, the servers on Alice's side of a partition come first.
   const isFar = ({ id }: Train) => !isLab && you === null && isCut("c1", id);
-  const trains = facts.trains.toSorted((a, b) => Number(isFar(a)) - Number(isFar(b)));
+  const [isWide, isShort] = [width > 500, height < 250];
+  // When a phone compares two runs, it zooms in on the booking at stake and the one before it.
+  const isZoomed = !isWide && !isForChild && facts.trains.length < 3;
+  const trains = facts.trains
+    .map((train) => (isZoomed ? { ...train, log: train.log.slice(0, STAKE) } : train))
+    .toSorted((a, b) => Number(isFar(a)) - Number(isFar(b)));
   const border = trains.findIndex(isFar);
   const isSplit = border > 0;
   const ids = trains.map(({ id }) => id);
@@ -63,8 +68,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
     ids,
     facts.clients.map(({ id }) => id),
   );
-  const [isWide, isShort] = [width > 500, height < 250];
-  const sizes = isWide ? WIDE : NARROW;
+  const sizes = isWide || isZoomed ? WIDE : NARROW;
   const banner = isShort ? SHORT_BANNER : sizes.banner;
   const top = banner + (isShort ? 8 : sizes.header);
   const note = isForChild ? null : facts.ruleOff;
@@ -75,9 +79,9 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const hasCalendars = !isForChild && (facts.hasCalendars || (isWide && you !== null));
   const lead = hasCalendars ? LEAD : isWide ? ARROW_ROOM : 0;
   const longest = Math.max(...trains.map(endOf));
-  const last = Math.max(facts.hasCalendars ? 4 : 5, longest);
+  const last = isZoomed ? STAKE : Math.max(facts.hasCalendars ? 4 : 5, longest);
   // The lab's places have longer names, so a phone fits fewer of them.
-  const columns = Math.min(last, isWide ? 7 : isLab ? 5 : 6);
+  const columns = Math.min(last, isZoomed ? 2 : isWide ? 7 : isLab ? 5 : 6);
   const [left, first] = [lead + sizes.engine + 9, last - columns + 1];
   // The calendars narrow the tracks, which still need room for an erased booking.
   const siding = sizes.siding + (facts.hasCalendars ? 12 : 0);
@@ -88,6 +92,8 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const rear = xOf(longest + 0.5) + (trains.some(({ erased }) => erased) ? WRECK : 12);
   const hallWidth = Math.min(MAX_HALL, width - 4 - rear);
   const hasHall = arrival !== null && !isSplit && hallWidth >= MIN_HALL;
+  // Once the trip is over, the close-up leaves out messages and labels too.
+  const isOver = hasHall || (isZoomed && arrival !== null);
   const right = hasHall ? width - hallWidth - 4 : width;
   const trunk = right - (isWide && !hasHall ? 12 : 6);
   const kept =
@@ -106,7 +112,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   const layout: Layout = {
     hasBallots,
     isWide,
-    hasHall,
+    hasHall: isOver,
     isSplit,
     hasCalendars,
     lead,
@@ -126,7 +132,7 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
       (deciding === null || from === deciding || to === deciding),
   );
   const shown = trains.map((train) =>
-    train.role === "down" || hasHall
+    train.role === "down" || isOver
       ? undefined
       : messageAt(
           train.id,
@@ -182,20 +188,11 @@ function Picture({ facts, width, height, messages, deciding }: PictureProps<Yard
   return (
     <>
       <Scenery width={width} height={height} rx={10} fill={SCENERY.wall} />
-      {arrival?.isAstray && (
-        <rect
-          width={width}
-          height={height}
-          rx={10}
-          opacity={0.6}
-          style={{ fill: tint("bad", 0.25) }}
-        />
-      )}
       <Banner
         tour={{ ...facts, clients }}
         width={width}
         height={banner}
-        isHidden={deciding !== null || hasHall}
+        isHidden={deciding !== null || hasHall || isZoomed}
         awaitsBand
       />
       {hasHall && (
