@@ -66,20 +66,70 @@ function Screen({ width, share, chunks }: ScreenProps) {
   );
 }
 
-/** The most players that sit in one row, unless the picture is too short for more rows. */
+/** Draws one side of a race. It shows every screen, and one player who speaks for the room. */
+function Race({ facts, width, floor }: { facts: Arena; width: number; floor: number }) {
+  const { isForChild } = useEnvironment();
+  const { members, progress } = facts;
+  const isWide = width > 500;
+  const [columns, rack, left, side, size] = isWide ? [10, 68, 130, 140, 100] : [6, 38, 72, 96, 76];
+  const rows = Math.ceil(members.length / columns);
+  const [pitch, rise] = [(width - left - side) / columns, (floor - 16) / rows];
+  const screen = 0.72 * pitch;
+  const xOf = (i: number) => left + ((i % columns) + 0.5) * pitch;
+  const yOf = (i: number) => 8 + (Math.floor(i / columns) + 0.5) * rise;
+  const isDone = members.every(({ share }) => share === 1);
+  const isSwarm = members.some(({ canUpload }) => canUpload);
+  const mood = isDone ? "happy" : !isSwarm && progress.sharers > 15 ? "asleep" : "neutral";
+  const percent = `${progress.sharers}%`;
+  return (
+    <>
+      <At x={8 + rack / 2} y={floor - 0.46 * rack}>
+        {isForChild ? <Person id="server" size={rack} /> : <Rack size={rack} />}
+        <Arrow from={[rack / 2 + 2, 0]} to={[left - rack / 2 - 8, 0]} hue="orange" width={3} />
+      </At>
+      {isSwarm && (
+        <path
+          d={members
+            .map(
+              (_, i) =>
+                `M${xOf(Math.max(i - 1, i - (i % columns)))} ${yOf(i)} H${xOf(i)} V${yOf(Math.max(0, i - columns))}`,
+            )
+            .join(" ")}
+          strokeWidth={isWide ? 3 : 2}
+          style={{ fill: "none", stroke: color("blue") }}
+        />
+      )}
+      {members.map(({ share }, i) => (
+        <At key={i} x={xOf(i)} y={yOf(i) + 0.28 * screen}>
+          <Screen width={screen} share={share} chunks={undefined} />
+        </At>
+      ))}
+      <At x={width - side / 2} y={floor - 0.48 * size}>
+        <Person look={0} size={size} mood={mood} />
+        <Bubble
+          y={-0.56 * size}
+          text={isDone ? "All done!" : isForChild ? "Not yet…" : `${percent}…`}
+          hue={isDone ? "good" : "gray"}
+          size={isWide ? 18 : 15}
+        />
+      </At>
+    </>
+  );
+}
+
+/** The most players that sit in one row. */
 const PER_ROW = 10;
 
-function Picture({ facts, width, height }: PictureProps<Arena>) {
+function Desks({ facts, width, height, floor }: PictureProps<Arena> & { floor: number }) {
   const { isForChild, dialFor } = useEnvironment();
   const { members, screens, uploads, serverRate, progress } = facts;
   const [isWide, isTall] = [width > 500, height > 250];
   // While the learner can add peers, the row keeps an empty seat for each one.
   const places = dialFor("set peers")?.stops.at(-1) ?? members.length;
-  const rows = Math.min(isTall || !isWide ? 3 : 2, Math.ceil(places / PER_ROW));
+  const rows = Math.min(3, Math.ceil(places / PER_ROW));
   const columns = Math.max(PER_ROW, Math.ceil(places / rows));
   const [left, rack, font] = isWide ? [92, 68, 16] : [48, 38, 13];
   const pitch = (width - left - (rows === 1 ? 20 : 6)) / columns;
-  const floor = height - (isTall ? 44 : 30);
   const top = isTall ? 0.17 * height : 26;
   const rise = Math.min((floor - top) / rows, 1.7 * pitch);
   const screen = Math.min(0.86 * pitch, 0.74 * rise);
@@ -93,11 +143,6 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
   const Player = person > 34 ? Person : Head;
   return (
     <>
-      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
-      <path
-        d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
-        style={{ fill: SCENERY.sand }}
-      />
       {numbersTo(rows).map((row) => (
         <g key={row}>
           <rect
@@ -141,7 +186,7 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
           />
         ))}
       {Array.from({ length: places }, (_, i) => {
-        const { share = 0, canUpload = false } = members[i] ?? {};
+        const { share = 0 } = members[i] ?? {};
         const isBored = isIdle && share > 0.1 + 0.06 * (i % 7);
         return (
           <At
@@ -157,13 +202,6 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
                 y={person / 2 + 2}
                 size={person}
                 mood={share === 1 ? "happy" : isBored ? "asleep" : "neutral"}
-              />
-            )}
-            {canUpload && rows > 1 && !isForChild && (
-              <path
-                d="M-3 6 V0 H-6 L0 -7 L6 0 H3 V6 Z"
-                transform={`translate(${0.46 * pitch} ${0.5 * person}) scale(${pitch / 48})`}
-                style={{ fill: color("blue") }}
               />
             )}
           </At>
@@ -194,9 +232,6 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
           size={isTall ? font : 13}
         />
       )}
-      <At y={(floor + height) / 2}>
-        <Rate crowd={facts} width={width} />
-      </At>
       {/* Only the top run of the toy has the handle, and its peers are the idle ones. */}
       {members.length < places - 2 && isIdle && (
         <Text
@@ -213,6 +248,26 @@ function Picture({ facts, width, height }: PictureProps<Arena>) {
         at={(peers) => [left + peers * pitch + (peers < places ? 12 : 4), floor - person / 2]}
         isBare
       />
+    </>
+  );
+}
+
+function Picture(props: PictureProps<Arena>) {
+  const { facts, width, height } = props;
+  const isTall = height > 250;
+  const floor = height - (isTall ? 44 : 30);
+  const Players = isTall || facts.members.length <= PER_ROW ? Desks : Race;
+  return (
+    <>
+      <rect width={width} height={height} rx={12} style={{ fill: SCENERY.sky }} />
+      <path
+        d={`M0 ${floor} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.sand }}
+      />
+      <At y={(floor + height) / 2}>
+        <Rate crowd={facts} width={width} />
+      </At>
+      <Players {...props} floor={floor} />
     </>
   );
 }
