@@ -1,12 +1,11 @@
-/** A timeline for each silent player, on which the suspicion timeout burns down like a fuse. */
+/** Each silent player drifts along a timeline until they speak up or the suspicion timeout expires. */
 import type { Outage, Outages } from "../../../protocols/swim/outages.ts";
 import {
   At,
   Chip,
   color,
-  FAINT,
+  EDGE,
   Handle,
-  Mark,
   Person,
   SCENERY,
   Scenery,
@@ -17,154 +16,151 @@ import {
   type Drawing,
   type PictureProps,
 } from "../kit/index.ts";
-import { Mustache } from "./parts/Mustache.tsx";
+import { Tube } from "./parts/Tube.tsx";
 
 const SECOND = 1_000_000;
 /** The length of the time axis, in seconds. */
 const SPAN = 20;
-const LEFT = 70;
+const MARGIN = 22;
 /** The exercise, which has the only tall picture, asks for a verdict by this time. */
 const DEADLINE = 18 * SECOND;
 /** When the exercise's two countdowns start. Its list of events in lesson.md checks these times. */
 const STARTS = [2.775 * SECOND, 4.003 * SECOND];
-/** A shorter bar has its label beside it. */
-const LABEL_ROOM = 60;
+/** The toy's goals count a verdict after this time as slow. */
+const PATIENCE = 15 * SECOND;
+/** The rows of a track, as fractions of its height. */
+const ROWS = { player: 0.25, silence: 0.54, timeout: 0.73, label: 0.9 };
+/** Ice is lighter than the water in both themes. */
+const ICE = `light-dark(${SCENERY.paper}, ${tint("cyan", 0.45)})`;
 const SETTING = "set multiplier";
 
 const seconds = (micros: number): string => `${+(micros / SECOND).toFixed(1)} s`;
 
-interface TrackProps {
-  readonly outage: Outage;
-  readonly time: number;
+const spanOf = (micros: number, isForChild: boolean): string =>
+  isForChild ? `${Math.round(micros / SECOND)} seconds` : seconds(micros);
+
+interface Scale {
   readonly width: number;
-  /** The distance between the track's three rows. */
-  readonly row: number;
+  /** The height of one player's track. */
+  readonly track: number;
+  readonly font: number;
   readonly xOf: (time: number) => number;
-  readonly isPastDeadline: boolean;
 }
 
-function Track({ outage, time, width, row, xOf, isPastDeadline }: TrackProps) {
-  const { isForChild, dialFor } = useEnvironment();
+interface TimeoutProps extends Scale {
+  readonly from: number;
+  readonly to: number;
+  /** The time that the countdown has reached, or null once there is a verdict. */
+  readonly now: number | null;
+  readonly note?: string;
+}
+
+/** Draws the timeout as a pool rope with one float per second. */
+function Timeout({ from, to, now, note = "", track, font, xOf }: TimeoutProps) {
+  const { isForChild } = useEnvironment();
+  const y = ROWS.timeout * track;
+  const second = xOf(SECOND) - xOf(0);
+  return (
+    <>
+      <path
+        d={`M${xOf(from)} ${y} H${xOf(to)} V${ROWS.silence * track + 0.07 * track}`}
+        strokeWidth={3}
+        style={{ fill: "none", stroke: color("orange") }}
+      />
+      {Array.from({ length: Math.round((to - from) / SECOND) }, (_, i) => (
+        <rect
+          key={i}
+          x={xOf(from) + i * second + 1}
+          y={y - 7}
+          width={second - 2}
+          height={14}
+          rx={6}
+          style={{ fill: color("orange") }}
+        />
+      ))}
+      {now !== null && <Timer x={xOf(now)} y={y} size={24} left={(to - now) / (to - from)} />}
+      <Text
+        x={xOf(from)}
+        y={ROWS.label * track}
+        anchor="start"
+        size={font}
+        text={`${isForChild ? "" : "timeout: "}${spanOf(to - from, isForChild)}${note}`}
+      />
+    </>
+  );
+}
+
+interface TrackProps extends Scale {
+  readonly outage: Outage;
+  readonly time: number;
+  readonly hasDeadline: boolean;
+}
+
+function Track({ outage, time, hasDeadline, ...scale }: TrackProps) {
+  const { isForChild } = useEnvironment();
+  const { width, track, font, xOf } = scale;
   const { member, kind, from, to, countdown, verdict } = outage;
-  const isMistake = kind === "paused" && verdict?.isOut === true;
-  const isOverdue = isPastDeadline && kind === "crashed" && !verdict;
-  const burned = countdown ? Math.min(verdict?.at ?? time, countdown.to) : 0;
-  const mood = kind === "crashed" ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
-  // The mark moves up to make room for the handle, and on a phone, for the child's longer label.
-  const markY = !dialFor(SETTING) ? 0 : isForChild && width < 500 ? -1.55 * row : -row;
-  const size = Math.min(76, 1.7 * row);
-  const spanOf = (micros: number) =>
-    isForChild ? `${Math.round(micros / SECOND)} seconds` : seconds(micros);
-  const silence = Math.max(4, xOf(to ?? time) - xOf(from));
+  const isCrashed = kind === "crashed";
+  const isMistake = !isCrashed && verdict?.isOut === true;
+  const isOverdue = hasDeadline && time >= DEADLINE && isCrashed && !verdict;
+  const isSlow = !hasDeadline && verdict !== null && verdict.at > PATIENCE;
+  const mood = isCrashed ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
+  const [x, size] = [xOf(verdict?.at ?? time), 0.4 * track];
+  const side = x > 0.55 * width ? -1 : 1;
+  const [silence, mistake, rescue] = isForChild
+    ? [isCrashed ? "asleep" : "daydream", "Oops, crossed off!", "Still playing!"]
+    : [`${member} ${isCrashed ? "crashed" : "is frozen"}`, "Kicked out: −$20", "Stays in!"];
   const result = !verdict
     ? "Still in: too slow!"
     : isMistake
-      ? isForChild
-        ? "Oops, crossed off!"
-        : "Kicked out: −$20"
-      : verdict.isOut
-        ? width > 500 && !isForChild
-          ? `Out at ${seconds(verdict.at)}, ${seconds(verdict.at - from)} after crashing`
-          : `Took ${spanOf(verdict.at - from)}`
+      ? mistake
+      : !verdict.isOut
+        ? rescue
         : isForChild
-          ? "Still playing!"
-          : "Stays in the game";
+          ? `Took ${spanOf(verdict.at - from, true)}`
+          : `Out at ${seconds(verdict.at)}`;
   return (
-    <g>
-      <Person id={member} x={LEFT / 2} y={-8} size={size} mood={mood} />
-      {isMistake && to !== null && !isForChild && (
-        <At x={LEFT / 2} y={-8}>
-          <Mustache y={-0.1 * size} scale={size / 70} />
-        </At>
-      )}
-      <Text x={LEFT / 2} y={Math.min(38, 0.8 * row) + 4} text={member} />
+    <>
       <rect
         x={xOf(from)}
-        y={-1.35 * row}
-        width={silence}
-        height={0.7 * row}
+        y={(ROWS.silence - 0.07) * track}
+        width={Math.max(4, xOf(to ?? time) - xOf(from))}
+        height={0.14 * track}
         rx={6}
-        style={{ fill: kind === "paused" ? SCENERY.water : SCENERY.metal }}
+        style={{ fill: isCrashed ? SCENERY.wall : ICE }}
       />
-      {to === null && kind === "crashed" && (
-        <rect
-          x={xOf(from)}
-          y={-1.35 * row}
-          width={Math.max(0, width - 22 - xOf(from))}
-          height={0.7 * row}
-          rx={6}
-          strokeDasharray="5 6"
-          strokeWidth={1.5}
-          style={{ fill: "none", stroke: FAINT }}
-        />
-      )}
-      <Text
-        x={xOf(from) + 8 + (kind === "paused" && silence < LABEL_ROOM ? silence : 0)}
-        y={-row}
-        anchor="start"
-        text={kind === "paused" ? "frozen" : "crashed"}
-      />
+      <Text x={xOf(from) + 8} y={ROWS.silence * track} anchor="start" text={silence} size={font} />
       {countdown && (
-        <g>
-          <path
-            d={`M${xOf(countdown.from)} 0 H${xOf(countdown.to)}`}
-            strokeWidth={12}
-            strokeLinecap="butt"
-            style={{ stroke: color("orange") }}
-          />
-          <path
-            d={`M${xOf(countdown.from)} 0 H${xOf(burned)}`}
-            strokeWidth={12}
-            strokeLinecap="butt"
-            style={{ stroke: tint("orange", 0.55) }}
-          />
-          <path
-            d={`M${xOf(countdown.to)} ${-0.6 * row} V${0.35 * row}`}
-            strokeWidth={3}
-            style={{ stroke: color("orange") }}
-          />
-          {verdict ? (
-            <Mark x={xOf(verdict.at)} y={markY} kind={isMistake ? "cross" : "check"} size={26} />
-          ) : (
-            <Timer
-              x={xOf(burned)}
-              size={24}
-              left={(countdown.to - burned) / (countdown.to - countdown.from)}
-            />
-          )}
-          <Text
-            x={xOf(countdown.from) - 12}
-            y={0.8 * row}
-            anchor="start"
-            hue="orange"
-            size={width > 500 ? 17 : 13}
-            text={`${isForChild ? "" : "timeout: "}${spanOf(countdown.to - countdown.from)}`}
-          />
-        </g>
+        <Timeout {...scale} {...countdown} now={verdict ? null : Math.min(time, countdown.to)} />
       )}
-      {(verdict || isOverdue) && (
-        <Chip
-          x={width > 500 ? xOf(DEADLINE) - 12 : width - 10}
-          y={0.8 * row}
-          anchor="end"
-          text={result}
-          hue={isMistake || isOverdue ? "bad" : "good"}
-          look="solid"
-          size={width > 500 ? 15 : 13}
-        />
-      )}
-    </g>
+      <g transform={`translate(${x} ${ROWS.player * track})`}>
+        <Person id={member} size={size} mood={mood} />
+        {!isForChild && <Tube size={size} isFlat={isCrashed || isMistake} />}
+        {(verdict || isOverdue) && (
+          <Chip
+            x={side * 0.62 * size}
+            y={-4}
+            anchor={side > 0 ? "start" : "end"}
+            text={result}
+            hue={isMistake || isOverdue ? "bad" : isSlow ? "warning" : "good"}
+            look="solid"
+            size={font + 2}
+          />
+        )}
+      </g>
+    </>
   );
 }
 
 function Picture({ facts, time, width, height }: PictureProps<Outages>) {
-  const xOf = (at: number) => LEFT + (width - LEFT - 22) * Math.min(1, at / SECOND / SPAN);
+  const xOf = (at: number) => MARGIN + (width - 2 * MARGIN) * Math.min(1, at / SECOND / SPAN);
   const isTall = height > 250;
-  const track = (height - 26) / (isTall ? 2 : 1);
+  const shore = height - 26;
+  const track = shore / (isTall ? 2 : 1);
+  const scale = { width, track, xOf, font: width > 500 ? 16 : 13 };
   const outages = facts.outages.slice(isTall ? -2 : -1);
   const { dialFor, isForChild } = useEnvironment();
   const hasHandle = dialFor(SETTING) !== null;
-  const [row, top] = [0.27 * track, 0.53 * track];
   // Until someone is suspected, the timeout is drawn from its known start, or else from now.
   const startOf = (i: number) => Math.max(time, isTall ? STARTS[i]! : 0);
   const start = outages[0]?.countdown?.from ?? startOf(0);
@@ -175,81 +171,63 @@ function Picture({ facts, time, width, height }: PictureProps<Outages>) {
   const step = facts.timeout / facts.multiplier;
   return (
     <g>
-      <Scenery width={width} height={height} rx={14} fill={SCENERY.night} />
-      {(isTall ? [0, 1] : [0]).map((i) => (
-        <rect
-          key={i}
-          x={3}
-          y={track * i + 6}
-          width={width - 6}
-          height={track - 14}
-          rx={12}
-          style={{ fill: SCENERY.paper }}
-        />
-      ))}
+      <Scenery
+        width={width}
+        height={height}
+        rx={12}
+        fill={isForChild ? SCENERY.night : SCENERY.water}
+      />
+      <path
+        d={`M0 ${shore} H${width} V${height - 12} q0 12 -12 12 H12 q-12 0 -12 -12 Z`}
+        style={{ fill: SCENERY.sand }}
+      />
       {Array.from({ length: SPAN / 5 + 1 }, (_, i) => (
-        <At key={i} x={xOf(5 * i * SECOND)} y={height - 12}>
-          <path d="M0 -18 v7" strokeWidth={2} style={{ stroke: FAINT }} />
-          <Text text={`${5 * i}${isForChild ? "" : " s"}`} size={13} />
+        <At key={i} x={xOf(5 * i * SECOND)} y={shore}>
+          <path d="M0 0 v4" strokeWidth={2} style={{ stroke: EDGE }} />
+          <Text y={14} text={`${5 * i}${isForChild ? "" : " s"}`} size={13} />
         </At>
       ))}
-      <path
-        d={`M${LEFT} ${height - 30} H${xOf(time)}`}
-        strokeWidth={3}
-        style={{ stroke: color("gray") }}
-      />
       {isTall && (
-        <path
-          d={`M${xOf(DEADLINE)} 12 V${height - 30}`}
-          strokeWidth={2.5}
-          strokeDasharray="7 7"
-          style={{ stroke: color("gray") }}
-        />
+        <>
+          <path d={`M0 ${track} H${width}`} strokeWidth={3} style={{ stroke: SCENERY.sand }} />
+          <path
+            d={`M${xOf(DEADLINE)} 12 V${shore}`}
+            strokeWidth={2.5}
+            strokeDasharray="7 7"
+            style={{ stroke: color("gray") }}
+          />
+          <Chip
+            x={width - 6}
+            y={(1 + ROWS.label) * track}
+            anchor="end"
+            text={`Deadline: ${seconds(DEADLINE)}`}
+            size={13}
+          />
+        </>
       )}
       {outages.length === 0 && (
-        <Text x={LEFT} y={top - row} anchor="start" text="No one is silent yet." size={16} />
+        <Text x={MARGIN} y={0.4 * track} anchor="start" text="No one is silent yet." size={16} />
       )}
       {waiting.map((i) => (
         <At key={i} y={track * i}>
-          <path
-            d={`M${xOf(startOf(i))} ${top} H${xOf(startOf(i) + facts.timeout)}`}
-            strokeWidth={12}
-            strokeLinecap="butt"
-            style={{ stroke: color("orange") }}
-          />
-          <Timer x={xOf(startOf(i))} y={top} left={1} size={24} />
-          <Text
-            x={xOf(startOf(i)) - 12}
-            y={top + 0.8 * row}
-            anchor="start"
-            hue="orange"
-            text={`timeout: ${seconds(facts.timeout)}, not started`}
-            size={width > 500 ? 17 : 13}
+          <Timeout
+            {...scale}
+            from={startOf(i)}
+            to={startOf(i) + facts.timeout}
+            now={startOf(i)}
+            note=", not started"
           />
         </At>
       ))}
       {outages.map((outage, i) => (
-        <At key={outage.member} y={top + track * i}>
-          <Track
-            outage={outage}
-            time={time}
-            width={width}
-            row={row}
-            xOf={xOf}
-            isPastDeadline={isTall && time >= DEADLINE}
-          />
+        <At key={outage.member} y={track * i}>
+          <Track {...scale} outage={outage} time={time} hasDeadline={isTall} />
         </At>
       ))}
-      {isTall && (
-        <Chip
-          x={width - 12}
-          y={track - 1}
-          anchor="end"
-          text={`Deadline: ${seconds(DEADLINE)}`}
-          size={13}
-        />
-      )}
-      <Handle setting={SETTING} at={(multiplier) => [xOf(start + multiplier * step), top]} />
+      <Handle
+        setting={SETTING}
+        at={(multiplier) => [xOf(start + multiplier * step), ROWS.timeout * track]}
+      />
     </g>
   );
 }
