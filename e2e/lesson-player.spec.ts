@@ -398,3 +398,25 @@ test("a link to the next step of the same run doesn't announce a rewind", async 
     if (i > 0) await expect(page.locator("[data-run-change]")).toBeEmpty();
   }
 });
+
+test.describe("on a slow connection", () => {
+  test.use({ serviceWorkers: "block" });
+  for (const [position, file, heading] of [
+    ["4.exercise", "Turn", "Your turn"],
+    ["end", "EndOfLesson", "Key takeaways"],
+  ] as const)
+    test(`the pane says that “${heading}” is loading`, async ({ page }) => {
+      const reader = new Reader(page);
+      const code = Promise.withResolvers<void>();
+      await page.route(`**/assets/${file}-*.js`, (route) =>
+        code.promise.then(() => route.continue()),
+      );
+      await page.goto(`./#/quorum?scene=${position}`);
+      await page.waitForFunction(() => window.netsplit?.state().time > 0);
+      await page.evaluate(() => window.netsplit.ready);
+      await expect(reader.text).toContainText("Loading…");
+      code.resolve();
+      await expect(reader.text).toContainText(heading);
+      await expect(reader.text).not.toContainText("Loading…");
+    });
+});

@@ -1,3 +1,4 @@
+import type { ReactNode } from "react";
 import { lazy } from "../../components/lazy.tsx";
 import { LazyBoundary } from "../../components/LazyBoundary.tsx";
 import { dialsCode, movesCode } from "./figures/picture-code.ts";
@@ -9,9 +10,9 @@ const Turn = lazy(async () => {
 });
 
 /** Loads “Your turn” when a scene first offers it. Its card comes first, so its controls then appear without a delay. */
-export function LazyTurn(props: TurnProps) {
+export function LazyTurn({ fallback, ...props }: TurnProps & { readonly fallback?: ReactNode }) {
   return (
-    <LazyBoundary>
+    <LazyBoundary fallback={fallback}>
       <Turn {...props} />
     </LazyBoundary>
   );

@@ -87,7 +87,7 @@ export function ScenePane({ brief, notes }: ScenePaneProps) {
               <Text html={lesson.remember} />
             </>
           ) : (
-            <LazyBoundary>
+            <LazyBoundary fallback={<p>Loading…</p>}>
               <EndOfLesson lesson={lesson} />
             </LazyBoundary>
           )
@@ -133,7 +133,7 @@ function CurrentPart({ lesson, here, brief, notes }: CurrentPartProps) {
           <LazyToy beat={here} part="goals" />
         </>
       )}
-      {inTurn && <LazyTurn key={scene} part="card" />}
+      {inTurn && <LazyTurn key={scene} part="card" fallback={<p>Loading…</p>} />}
       {inTurn && <LazySceneLegend />}
       {state.exercise && <NodePeek acts={false} />}
       {inTurn && <Figures />}
