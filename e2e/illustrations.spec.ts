@@ -302,15 +302,19 @@ test("a picture's description keeps other nodes' data secret between a role-play
   await expect(lab.picture).toHaveAccessibleName(/C has/);
 });
 
-for (const [address, button, outcome] of [
-  ["blockchain?scene=7.3", "Publish", "no reward"],
-  ["caching?scene=9.6", "Crash the caches", "Write lost!"],
+for (const [address, button, outcome, undo] of [
+  ["blockchain?scene=7.3", "Publish", "no reward", "Rewind"],
+  ["caching?scene=9.6", "Crash the caches", "Write lost!", "Rewind"],
+  ["sharding?scene=6.2", "Crash D", "I’m missing 2!", "Restart D"],
+  ["sharding?scene=7.1", "Pour together", "5.3", "Put it back"],
 ] as const)
-  test(`“${button}” shows its outcome in the picture, and “Rewind” undoes it`, async ({ page }) => {
+  test(`“${button}” shows its outcome in the picture, and “${undo}” undoes it`, async ({
+    page,
+  }) => {
     const stage = page.locator("#stage");
     await page.goto(`./#/${address}`);
     await stage.getByRole("button", { name: button }).click();
     await expect(stage.getByText(outcome, { exact: true })).toBeVisible();
-    await stage.getByRole("button", { name: "Rewind" }).click();
+    await stage.getByRole("button", { name: undo }).click();
     await expect(stage.getByText(outcome, { exact: true })).toHaveCount(0);
   });
