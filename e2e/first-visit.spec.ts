@@ -88,6 +88,9 @@ for (const lesson of [
   "raft-reads",
   "raft-membership",
   "split-brain",
+  "consistent-hashing",
+  "three-phase-commit",
+  "two-phase-commit",
 ])
   test(`a first visit to ${lesson} stays within the budget`, async ({ page, host, site }) => {
     await visit(page, host, `${site}${lesson}/`);
