@@ -195,7 +195,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await choose(page, "quorum", ["2", "4", "Strict"]);
   await reader.button("Run my plan").click();
-  await choose(page, "quorum", ["3", "3", "Strict"]);
+  await choose(page, "quorum", ["3", "3", "Sloppy"]);
   await reader.button("Run my plan").click();
   await reader.button("Skip ahead").click();
   await expect(verdictOf(page)).toContainText("Silver!");
@@ -206,7 +206,7 @@ test("a learner improves a plan, and keeps the medal after a reload", async ({ p
     [
       ["Read quorum (R)", "1", "3 (changed)"],
       ["Write quorum (W)", "5", "3 (changed)"],
-      ["Who counts", "Strict", "Strict"],
+      ["Who counts", "Strict", "Sloppy (changed)"],
     ].flat(),
   );
   await tried.getByRole("button").first().click();
