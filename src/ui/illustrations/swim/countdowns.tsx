@@ -27,7 +27,7 @@ const DEADLINE = 18 * SECOND;
 /** When the exercise's two countdowns start. Its list of events in lesson.md checks these times. */
 const STARTS = [2.775 * SECOND, 4.003 * SECOND];
 /** The toy's goals count a verdict after this time as slow. */
-const PATIENCE = 15 * SECOND;
+const SLOW_AFTER = 15 * SECOND;
 /** The rows of a track, as fractions of its height. */
 const ROWS = { player: 0.25, silence: 0.54, timeout: 0.73, label: 0.9 };
 /** Ice is lighter than the water in both themes. */
@@ -103,7 +103,7 @@ function Track({ outage, time, hasDeadline, ...scale }: TrackProps) {
   const isCrashed = kind === "crashed";
   const isMistake = !isCrashed && verdict?.isOut === true;
   const isOverdue = hasDeadline && time >= DEADLINE && isCrashed && !verdict;
-  const isSlow = !hasDeadline && verdict !== null && verdict.at > PATIENCE;
+  const isSlow = !hasDeadline && verdict !== null && verdict.at > SLOW_AFTER;
   const mood = isCrashed ? "asleep" : isMistake ? "sad" : verdict ? "happy" : "worried";
   const [x, size] = [xOf(verdict?.at ?? time), 0.4 * track];
   const side = x > 0.55 * width ? -1 : 1;
